@@ -27,7 +27,7 @@ const SENTENCES = {
 /** @param {Api.AccessNote} note */
 function line(note) {
 	const act = note.act.replace('UNUSUAL_ACT_', ''),
-		// The administrator's code is recorded in its holder's name.
+		// A code from the administrator is recorded under the name of the person who gets it.
 		author = act === 'PASSWORD_REPLACED' && note.authorName === note.personName ? 'администратор журнала' : note.authorName;
 	return h('li', SENTENCES[act]?.(note) || 'Изменён доступ', '. ', h('small', `${when(+note.recordedAtMs)}, ${author}`));
 }

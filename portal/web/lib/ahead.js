@@ -20,10 +20,10 @@ import * as vault from './vault.js';
 /** @typedef {{days: number[], periodsOf: (grade: number) => Period[]}} Kept the days on which a copy may be opened, and their periods */
 
 const AGAIN_MS = 15 * 60000,
-	// After a refusal by a busy portal a device rests for up to so long, so that not all come back at once.
+	// After a busy portal refuses a request, a device pauses for up to this time, so that devices do not all retry at once.
 	REST_MS = 5 * 60000,
 	DAYS_KEPT = device.KEEP_MS / 864e5;
-// The journal tells of 62 days at once. A page shows the timetable of so many, up to three weeks after today.
+// The journal returns at most 62 days at once. A page shows that much of the timetable, up to three weeks after today.
 const DAYS_AT_ONCE = 62,
 	DAYS_PLANNED = 21;
 // The id of the copy that says how far the last run has come.
@@ -38,7 +38,7 @@ function concerns({kind, page, pupil, day = 0}, {method, request, copy}, grants)
 	const whose = request.pupil || request.person,
 		row = EVENTS[kind];
 	if (page && request.page && page !== request.page) return false;
-	// A newer node may tell of a kind that this release does not know.
+	// A newer node may report a kind of change that this release does not know.
 	if (!row || row.shownBy === '*') return true;
 	if (!row.shownBy.split(' ').includes(method)) return false;
 	if (pupil && whose && pupil !== whose && (row.isAtLesson || row.namesPupil)) return false;
@@ -48,20 +48,20 @@ function concerns({kind, page, pupil, day = 0}, {method, request, copy}, grants)
 	if (method === 'GetClass' && !copy.pages?.some((/** @type {Message} */ p) => p.page === page)) return false;
 	const period = school.periods.find(p => p.period === request.period),
 		[fromDay, toDay] = period ? [period.firstDay, period.lastDay] : [request.fromDay, request.toDay],
-		// A lesson moves the plan of topics on, and its homework stands at a later one.
+		// A recorded lesson advances the plan of topics, and its homework is shown at a later lesson.
 		isShownLater = !period && ['lesson_held', 'homework_set'].includes(row.name);
 	return (!toDay || day <= toDay) && (isShownLater || day >= (fromDay || 0));
 }
 /** @param {{method: string, request: Message, copy: Message}} stored @param {News} news */
 function isStale(stored, {after, changes, grants}) {
 	const {method, request, copy} = stored,
-		// These change with the day too.
+		// These answers also become stale when the date changes.
 		isOfDay = /GetSchool|List/.test(method) || request.withGaps || (method === 'GetControl' && JSON.stringify(copy).includes('openToDay'));
 	if (+copy.index < +after || (isOfDay && dayOf(copy.storedAtMs) !== today())) return true;
 	return changes.some(change => +change.index > +copy.index && concerns(change, stored, grants));
 }
 
-/** A busy portal refuses these first. @type {Read} */
+/** A busy portal refuses background reads first. @type {Read} */
 const readInBackground = (method, request, role) => fresh(method, request, role, undefined, BACKGROUND);
 
 /** @param {Api.Method} method @param {Message} request @param {string | undefined} role @param {News} news */
@@ -74,7 +74,7 @@ async function renew(method, request, role, news) {
 	await device.keepAnswer(method, asked, answer, Math.max(storedAtMs, news.ms));
 	return answer;
 }
-/** One request after the other, so that the person's own ones are not held up. Each is made once. @param {News} news @returns {Read} */
+/** Sends one request at a time, so that the user's own are not delayed, and each only once. @param {News} news @returns {Read} */
 function reader(news) {
 	/** @type {Map<string, Promise<any>>} */
 	const asked = new Map();
@@ -90,7 +90,7 @@ function reader(news) {
 	};
 }
 
-/** The changes after the first of these indexes for which the school can tell them. @param {string[]} indexes @returns {Promise<News>} */
+/** Reads the changes after the first of these indexes for which the school can list them. @param {string[]} indexes @returns {Promise<News>} */
 async function readNews([after = '0', ...later]) {
 	const {body, asOf: ms = now()} = await answerOf('GetAccess', {minIndex: after, changesAfter: after}, undefined, BACKGROUND),
 		{knowsChanges, changes = [], ...access} = body;
@@ -119,10 +119,10 @@ async function timetable(read, request, fromDay, toDay) {
 	}
 	return lessons;
 }
-/** What the teacher's week says is still to record, from three weeks back to the next week. @param {Read} read */
+/** Reads the teacher's unrecorded lessons, from three weeks back to the next week. @param {Read} read */
 const weeks = read => timetable(read, {withGaps: true}, addDays(monday(today()), -21), addDays(lastSunday(), 7));
 
-/** The reads of a page, as the page makes them on any of the next days. @param {Read} read @param {PageAbout} about */
+/** Makes the reads that the page would make on any of the next days. @param {Read} read @param {PageAbout} about */
 async function page(read, about) {
 	const id = about.page,
 		periods = periodsKept(gradeOf(about)),
@@ -141,7 +141,7 @@ async function teacher(read, grants) {
 		others = [];
 	await weeks(read).catch(passRefusal);
 	for (const role of new Set(grants.map(g => g.role))) await read('GetControl', {}, role).catch(passRefusal);
-	// A page on which she substitutes is not in her list. It learns its name by a read of her first day there.
+	// A page on which the teacher substitutes is not in her list. Its name comes from a read of her first day there.
 	for (const {page: id, fromDay} of grants.filter((g, i) => grants.findIndex(x => x.page === g.page) === i))
 		if (!pages.some(p => p.page === id))
 			others.push(await read('GetPage', {page: id, fromDay, toDay: fromDay}).catch(passRefusal));
@@ -180,9 +180,9 @@ async function readAll(news) {
 		if (grantsOf(...roles).length) await (await loadScreen(name)).ahead(read, kept).catch(passRefusal);
 }
 
-// ---- when ----
+// ---- when to fetch ----
 
-/** Whose copies are whole. */
+/** The person whose offline copies are complete. */
 export const fetched = {person: ''};
 let isRunning = false,
 	emptyings = 0,
@@ -194,7 +194,7 @@ function restIfBusy({code}) {
 	return false;
 }
 
-/** Deletes the copies that no run has renewed. The school has just answered, so the time is its own. */
+/** Deletes the copies that no run has renewed. The school has just answered, so now() is the school's time. */
 async function expire() {
 	for (const {id, at, key} of await vault.ask('pages', 'getAll')) if (!key && now() - at > device.KEEP_MS) await device.drop(id);
 }
@@ -205,13 +205,13 @@ async function renewAll() {
 		needs = JSON.stringify([import.meta.url, me.grants]),
 		week = monday(today());
 	if (last.needs === needs && Math.abs(Date.now() - last.at) < AGAIN_MS) return true;
-	// She is not told of every change that her copies show, so once a week all are read anew. Those that the open screen has
-	// read are younger than the roles that were read before it.
+	// The owner is not told of every change in her copies, so once a week all are read again. The copies that the open screen has
+	// read are newer than the roles, which were read before it opened.
 	const roles = await device.findAnswer('GetAccess', {}),
 		indexes = [last.week === week && last.index, roles && now() - roles.storedAtMs < AGAIN_MS && roles.index],
 		news = await readNews([...new Set(indexes.filter(Boolean))]),
 		before = emptyings;
-	// A run that the network breaks off goes on from here.
+	// If the network interrupts this run, the next one continues from here.
 	await device.keep(PROGRESS, {week, index: news.after});
 	await readAll(news);
 	if (before !== emptyings || isOtherYear()) return false;
@@ -225,12 +225,12 @@ async function run() {
 	if (isRunning || !mayRun() || document.hidden || isOtherYear() || performance.now() < restsUntil) return;
 	isRunning = true;
 	const {person} = me;
-	// After another failure the next minute tries again.
+	// After any other failure, the run is tried again in the next minute.
 	if (await renewAll().catch(restIfBusy)) fetched.person = person;
 	isRunning = false;
 }
 
-/** Fetches unless the copies are new, and from then on keeps them new. @param {typeof loadScreen} load */
+/** Fetches the copies unless they are fresh, and from then on keeps them fresh. @param {typeof loadScreen} load */
 export default function keepAhead(load) {
 	loadScreen = load;
 	return run();
@@ -243,7 +243,7 @@ setInterval(run, 60000);
 addEventListener('visibilitychange', run);
 onLink((/** @type {boolean} */ isBack) => isBack && run());
 
-// The stored week must not call a lesson missing that she has recorded. Her open page reads itself anew.
+// The stored week must not show a recorded lesson as missing. The open page reloads its own data.
 let newest = '',
 	timer = 0;
 store.watch(() => {

@@ -1,5 +1,5 @@
-// The line over every screen while the journal is not the one that was seen before. The head and deputies see what the portal
-// or a witness has found, and everybody what the own browser has found.
+// The alarm line over every screen, shown while the journal differs from the one seen before. The head and deputies see what the
+// portal or a witness has found. Everybody sees what their own browser has found.
 import {fill, h, small} from './ui.js';
 import {isHeadOrDeputy, me} from './me.js';
 

@@ -16,7 +16,7 @@ function markGravest() {
 		gravest = AREAS.map(firstShown).find(Boolean) || sign?.closest(AROUND_SIGNS) || sign;
 	for (const el of [...document.querySelectorAll('[data-gravest]'), gravest]) el?.toggleAttribute('data-gravest', el === gravest);
 }
-// Warnings come and go at any time, so this looks before each paint that follows a change.
+// Warnings come and go at any time, so the area is chosen again before each paint that follows a change.
 function follow() {
 	cancelAnimationFrame(frame);
 	if (document.body.matches('.first-screen')) frame = requestAnimationFrame(markGravest);

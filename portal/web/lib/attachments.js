@@ -1,5 +1,5 @@
-// Shows attached files. A picture stands in the page, and every other file is saved. No file ever runs: the portal
-// calls a file a picture only by its bytes, and all other files get a type that browsers do not open.
+// Shows attached files. A picture is shown in the page, and every other file is saved. No file ever runs: the portal detects a
+// picture only by its bytes, and all other files get a type that browsers do not open.
 import {Failure, post, read, stored} from './api.js';
 import {me} from './me.js';
 import {fill, h} from './ui.js';
@@ -36,7 +36,7 @@ export function sizeText(size = 0) {
 	return `${String(number).replace('.', ',')}\u00a0${name}`;
 }
 
-/** A name without folders, and without the invisible signs that make «exe.pdf» of «fdp.exe». */
+/** Removes folders from a name, and the invisible characters that make «fdp.exe» look like «exe.pdf». */
 export const safeName = (name = '') =>
 	name.replace(/[\p{Cc}\p{Cf}/\\:*?"<>|]/gu, '_').replace(/^[.\s]+|[.\s]+$/g, '') || 'Файл';
 
@@ -53,7 +53,7 @@ let queue = Promise.resolve();
 export function remember({sha256, blob}) {
 	if (RASTER.test(blob.type)) kept.set(`${me.person}/${sha256}`, Promise.resolve(blob));
 }
-// What has come of the last file that broke off. «Повторить» goes on from there.
+// The part received of the last interrupted download. «Повторить» continues from there.
 let broken = {key: '', blob: new Blob()};
 /**
  * Asks for the rest of the file again, as long as each attempt brings some of it.
@@ -87,7 +87,7 @@ async function download(sha256, role) {
 		return RASTER.test(blob.type) && blob.size <= SHOWN_AT_ONCE ? await stored(sha256, () => blob) : blob;
 	} catch (error) {
 		if (!(/** @type {{offline?: boolean}} */ (error).offline)) throw error;
-		// An own device keeps pictures. They count only without a network, because the head may have deleted the file.
+		// A personal device stores pictures. They are used only offline, because the head may have deleted the file.
 		return stored(sha256, () => Promise.reject(error));
 	}
 }
@@ -113,8 +113,8 @@ function bytesOf({sha256 = '', blob, state}, role) {
 	const key = `${me.person}/${sha256}`;
 	let bytes = kept.get(key);
 	if (!bytes) {
-		// One at a time, so that a week of photos leaves the network to marks and pages.
-		// No device stores a child's photo or a file of a message.
+		// Files are fetched one at a time, so that a week of photos leaves the network free for marks and pages. No device stores a
+		// child's photo or a file of a message.
 		bytes = queue.then(() => (state ? fetchWhole : download)(sha256, role));
 		queue = bytes.catch(() => kept.delete(key));
 		kept.set(key, bytes);

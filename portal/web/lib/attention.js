@@ -32,10 +32,10 @@ function showTakeover(change) {
 addEventListener('hashchange', () => isHead() || showTakeover());
 
 let asking = /** @type {Promise<any> | undefined} */ (undefined);
-/** Two who ask at the same time get one answer. */
+/** Two callers that ask at the same time share one request. */
 export const askPortal = () => (asking ||= aboutSchool(MINUTE).finally(() => (asking = undefined)));
 
-/** Asks the portal, and shows or hides the line. Without an answer it stays as it is. @returns {Promise<void>} */
+/** Asks the portal, and shows or hides the line. Without an answer the line is unchanged. @returns {Promise<void>} */
 export default async function look() {
 	const {needsAttention, genuine, newAuthority} = isHead()
 		? await askPortal().catch(() => ({}))

@@ -12,7 +12,7 @@ export const SHIFT_NAMES = ['', 'Первая смена', 'Вторая сме�
 
 /** The events of one day stay in the order of the log. @param {{day: number}} a @param {{day: number}} b */
 const byDay = (a, b) => a.day - b.day;
-/** As events count them: Monday is 1, and Sunday is 7. @param {number} day */
+/** Returns the weekday as events number it: Monday is 1, and Sunday is 7. @param {number} day */
 export const weekdayNumber = day => weekday(day) || 7;
 
 /** All bells that were ever set, the oldest first. */
@@ -26,7 +26,7 @@ export const shiftChanges = klass =>
 /** @param {Class} klass @param {number} day */
 const lastChange = (klass, day) => shiftChanges(klass).findLast(change => change.day <= day);
 
-/** From 1. `klass.shift` is only the shift with which the class was formed. @param {Class} klass @param {number} day */
+/** Shifts count from 1. `klass.shift` is only the shift with which the class was formed. @param {Class} klass @param {number} day */
 export const shiftOn = (klass, day) => (lastChange(klass, day) || klass).shift || 1;
 
 /** Whether the set names the class, and no change of its shift has ended that. @param {BellSet} set @param {Class} klass @param {number} day */
@@ -60,7 +60,7 @@ export function bellsOnWeekday(classes, number, day) {
 }
 
 /**
- * The bells of one day. A working Saturday without its own has those of the day that it stands for.
+ * Returns the bells of one day. A working Saturday without its own bells uses those of the day that it replaces.
  * @param {Class | Class[]} owner A class, or the classes of a group.
  * @param {number} day
  */

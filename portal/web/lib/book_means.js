@@ -1,4 +1,4 @@
-// What the marks of a row in the table of book.js come to. The teacher's first screen needs none of it.
+// The means and proposed marks of a row in the table of book.js. The teacher's first screen needs none of this.
 import {meanOf} from './mean.js';
 
 /** @typedef {{text: string, mark?: Api.Mark, weight?: number, by?: object}} Mark */
@@ -7,13 +7,13 @@ import {meanOf} from './mean.js';
 
 /** @type {(b: Table, i: number) => Cell[]} */
 const given = (b, i) => b.cells[i].slice(0, b.end);
-/** A debt is no mark. @type {(b: Table, i: number) => Mark[]} */
+/** A debt does not count as a mark. @type {(b: Table, i: number) => Mark[]} */
 const marksOf = (b, i) =>
 	[...given(b, i).flatMap(c => c.marks), ...b.pupils[i].brought, ...b.pupils[i].earlier].filter(m => m?.mark && m.mark.markKind !== 'MARK_KIND_DEBT');
 /** @type {(b: Table, i: number) => Mark[]} */
 const numbers = (b, i) => marksOf(b, i).filter(m => +m.text);
 /**
- * Weighted, in hundredths, rounded as the journal does. Of what is recorded or on its way; debts do not count.
+ * Returns the weighted mean of recorded and pending marks, in hundredths, rounded as in the journal. Debts do not count.
  * @param {Table} b
  * @param {number} i
  */

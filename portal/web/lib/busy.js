@@ -1,4 +1,4 @@
-// A form that sends a password waits for its turn while many people sign in at once. It is loaded at the first refusal.
+// Makes a form that sends a password wait while many people sign in at once. This module is loaded at the first refusal.
 import {fill} from './ui.js';
 
 const BUSY_WAIT_MS = 120000;
@@ -31,7 +31,7 @@ export default async function repeat(form, send, retryMs, mayArriveTwice) {
 	let unanswered;
 	try {
 		for (let waitedMs = 0; waitedMs < BUSY_WAIT_MS;) {
-			// Those who were refused together must not come back together.
+			// The pause is random, so that browsers that were refused together do not retry together.
 			const ms = retryMs * (waitedMs ? 2 : 1) * (1 + Math.random()),
 				pause = new Promise(done => {
 					setTimeout(done, ms);

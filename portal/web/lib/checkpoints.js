@@ -51,7 +51,7 @@ function store(memory) {
 	localStorage[NAME] = JSON.stringify(memory);
 }
 
-/** It fails if the portal has no fresh answer. @param {number} oldSize @returns {Promise<Kept & {proof: string[]}>} */
+/** Asks for a checkpoint. Fails if the portal has no fresh answer. @param {number} oldSize @returns {Promise<Kept & {proof: string[]}>} */
 async function ask(oldSize) {
 	const request = {method: 'POST', headers: {'Content-Type': 'application/json', ...BACKGROUND}, body: JSON.stringify({oldSize})},
 		answer = await reach('api/genuine/proof', {...request, signal: AbortSignal.timeout(ASK_MS)}),
@@ -60,7 +60,7 @@ async function ask(oldSize) {
 	return {note: checkpoint, at: seconds(), recoveries, proof: consistency};
 }
 
-/** So many entries must be the same: the least `kept` of the recoveries that only one side knows. @param {Kept} a @param {Kept} b */
+/** Returns how many entries must match: the least `kept` of the recoveries that only one side knows. @param {Kept} a @param {Kept} b */
 function limitOf(a, b) {
 	/** @param {Kept} mine @param {Kept} theirs */
 	const only = (mine, theirs) =>
@@ -78,18 +78,18 @@ async function judge(kept) {
 	return {word: tree.size < old.size ? 'behind' : 'changed', shown};
 }
 
-/** The first checkpoint of each week stays, and the newest of all. @param {Memory} memory @param {Kept} shown */
+/** Keeps the first checkpoint of each week, and the newest of all. @param {Memory} memory @param {Kept} shown */
 function keep({kept}, shown) {
 	const [before, last] = kept.slice(-2),
 		week = (/** @type {Kept} */ one) => Math.floor(one.at / WEEK_S);
 	if (last && week(before) === week(last)) kept.pop();
 	kept.push(shown);
-	// The oldest one stays too: only it may lie before a recovery.
+	// The oldest checkpoint is kept too, because it may be the only one from before a recovery.
 	if (kept.length > KEPT_MAX) kept.splice(1, 1);
 }
 
 /**
- * Each checkpoint continues the one before. So if the newest holds, all do. If it is lost, an older one may still show a change.
+ * Each checkpoint continues the one before. So if the newest is valid, all are. If it is lost, an older one may show a change.
  * @param {Memory} memory
  * @returns {Promise<{word: Word, broken?: Kept, holding: number, shown: Kept}>} holding: so many first checkpoints are continued
  */

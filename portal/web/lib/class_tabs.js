@@ -1,4 +1,4 @@
-// What the screens of a class share. Head and deputies see it on three screens, and tabs lead from one to another.
+// Code that the screens of a class share. The head and deputies see a class on three screens, which tabs connect.
 import {chooser, go, tabs} from './ui.js';
 import {today} from './dates.js';
 import {classOf, grantsOf, isHeadOrDeputy, me, periodAt} from './me.js';
@@ -18,7 +18,7 @@ export function classTabs(place, classId, chosen) {
 	]);
 }
 
-/** The own class as a heading; of several, one to choose. @param {string} place @param {string} id */
+/** Shows the teacher's class as a heading, or a chooser if she has several. @param {string} place @param {string} id */
 export function ownClass(place, id) {
 	const mine = grantsOf('ROLE_CLASS_TEACHER').map(({classId}) => [classId, classOf(classId).name]);
 	return mine.length > 1 ? chooser('Класс', mine, id, (chosen = id) => go(place, chosen)) : classOf(id).name;

@@ -1,4 +1,4 @@
-// An own device shows the stored copy of its first screen while the school's answer is on its way. Screens call it by me.js.
+// A personal device shows the stored copy of its first screen while it waits for the school. Screens call this through me.js.
 import {link, setLink} from './api.js';
 
 // The portal is overloaded.

@@ -1,4 +1,4 @@
-// What a school with a week of five days usually teaches. It is only proposed, where no earlier year tells better.
+// The usual curriculum of a school with a five-day week. It is only a proposal, used where no earlier year gives a better one.
 
 /**
  * In the order of the curriculum: each subject's first grade, and its hours in a week from there on. 0: schools differ.

@@ -1,4 +1,4 @@
-// What the wide screens of the office share: the frame, sections, and numbers as they are written there.
+// Code that the wide screens of the office share: the frame, sections, and the formatting of numbers.
 import {button, fill, h} from './ui.js';
 import {runReport} from './api.js';
 import {addDays, today} from './dates.js';
@@ -14,7 +14,7 @@ export const allClasses = () => school.classes;
 /** @param {string} name */
 export const classNamed = name => allClasses().find(c => c.name === name);
 
-// For so many days after a period the district still asks for its report, and the next period has few marks.
+// For this many days after a period the district still asks for its report, and the next period has few marks.
 const REPORTING_DAYS = 21;
 
 /** @param {import('./me.js').Period[]} periods those that have begun. Of periods that end together, that of the youngest pupils comes first. */
@@ -36,7 +36,7 @@ export const section = (title, items) => h('section', title, h('ul.lines.tight',
 export const printButton = () => button('Печать', () => print());
 
 /**
- * A section that is drawn when its reports have come. Nothing else waits for it.
+ * Makes a section that is drawn when its reports have arrived. The rest of the screen does not wait for it.
  * @param {string} title until then
  * @param {() => Promise<unknown>} draw
  * @param {unknown} [end] of the heading, which needs no report

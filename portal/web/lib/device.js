@@ -6,7 +6,7 @@ import {storeName} from './place.js';
 
 const DAY_MS = 864e5;
 export const KEEP_MS = 21 * DAY_MS;
-// Whose device this is. Somebody who stays signed in and has said no has a minus before the id.
+// The key that stores the id of the device's owner. The id has a minus if the person stays signed in but has said no.
 const MARK = storeName('own');
 // The owner's name for signing in. The second copy outlives a sign-out, like the cookie that replaces the code of her card.
 const LOGINS = [storeName('own-login'), storeName('known-login')];
@@ -15,7 +15,7 @@ export const ownLogin = () => localStorage[LOGINS[0]] || localStorage[LOGINS[1]]
 const OWNER = '!owner';
 // A deletion that the store has not confirmed: 'copies', or 'all' with the key. It outlives the window.
 const TO_DELETE = storeName('to-delete');
-// It outlives the window too, which may be closed before the school has answered.
+// Set while it is uncertain whether the pages may be kept. It outlives the window, which may close before the school answers.
 const IN_DOUBT = storeName('in-doubt');
 
 /** @typedef {{id?: string, person: string, stays: boolean, epoch: string, token?: string, blockedIndex?: number, login?: string, isKnownDevice?: boolean}} Session */
@@ -23,7 +23,7 @@ const IN_DOUBT = storeName('in-doubt');
 let owner = null;
 export const isOwn = () => owner !== null;
 let isWaiting = false;
-/** Whether this device is its person's own, but begin() has to be called again when the store answers. */
+/** Whether this is a personal device on which begin() has to be called again when the store answers. */
 export const waitsForStore = () => isWaiting;
 
 /** @param {{person: string, stays: boolean}} session */
@@ -41,7 +41,7 @@ async function finishDeletion() {
 	await vault.ask('pages', 'delete', IDBKeyRange.lowerBound(OWNER, what !== 'all'));
 	if (localStorage[TO_DELETE] === what) localStorage.removeItem(TO_DELETE);
 }
-/** Nothing is read that should be gone. @param {string} act @param {unknown} [value] */
+/** Finishes a pending deletion first, so that no deleted data is read. @param {string} act @param {unknown} [value] */
 const askPages = (act, value) => finishDeletion().then(() => vault.ask('pages', act, value));
 /** A browser that keeps nothing has no copies, and that is no error. @param {string} act @param {unknown} [value] */
 const pages = (act, value) => askPages(act, value).catch(() => undefined);
@@ -49,9 +49,9 @@ vault.watch(() => finishDeletion().catch(() => {}));
 export const ownerRow = () => pages('get', OWNER);
 /** @typedef {{at: number, skew?: number}} Contact */
 const contact = () => ({at: Date.now(), skew: now() - Date.now()});
-/** A clock that was set back must not prolong the time. @param {Contact} row @param {number} ms the school's time */
+/** A clock that was set back must not extend the life of the copies. @param {Contact} row @param {number} ms the school's time */
 const isFresh = ({at, skew = 0}, ms) => ms - at - skew < KEEP_MS && at + skew - ms < DAY_MS;
-/** The clock may have been set right since. No result: the pages are locked. @param {Contact} row */
+/** The clock may have been corrected since. Returns undefined if the pages are locked. @param {Contact} row */
 const skewOf = row => [row.skew || 0, 0].find(skew => isFresh(row, Date.now() + skew));
 /** @param {string} prefix */
 const beginningWith = prefix => IDBKeyRange.bound(prefix, `${prefix}\uffff`);
@@ -86,7 +86,7 @@ export const amend = (person, change) =>
 		if (row?.person === person) await pages('put', {...row, ...change});
 	});
 /**
- * A session that has only run out deletes nothing, and neither does the device's clock.
+ * Asks whether the pages may be kept. An expired session alone deletes nothing, and neither does the device's clock.
  * @param {(question: object) => Promise<Message>} ask
  */
 export async function askIfPagesStay(ask) {
@@ -109,7 +109,7 @@ export async function begin({id, person, stays, epoch, token, login, isKnownDevi
 	const row = await askPages('get', OWNER).catch(() => null),
 		key = vault.keyInUse(),
 		isKept = isMarked({person, stays}) && key !== null,
-		// A silent store has not said whose copies it has, and whether they may stay.
+		// A store that does not answer has not said whose copies it has, or whether they may be kept.
 		isUnknown = row === null && vault.isSilent();
 	const holds = row && isKept && row.person === person && row.epoch === epoch && isFresh(row, now());
 	if (isUnknown ? !isKept : row && !holds) await forget();
@@ -122,7 +122,7 @@ export async function begin({id, person, stays, epoch, token, login, isKnownDevi
 		isWaiting = owner !== null && vault.isSilent();
 	});
 	owned.forEach(f => f());
-	// Otherwise a browser that is short of room may delete what waits. Firefox asks the person first.
+	// Without this, a browser that is short of space may delete waiting entries. Firefox asks the person first.
 	navigator.storage?.persist?.().catch(() => {});
 }
 /** After a restore the copies may show what the journal has lost. @param {string} epoch */
@@ -141,7 +141,7 @@ export function doubt(begins) {
 	else localStorage.removeItem(IN_DOUBT);
 }
 export const isInDoubt = () => IN_DOUBT in localStorage;
-/** The session of the last time, unless its pages are locked. */
+/** Returns the previous session, unless its pages are locked. */
 export async function lastSession() {
 	const row = await ownerRow();
 	return row && !isInDoubt() && skewOf(row) !== undefined && isMarked(row) ? row : undefined;
@@ -167,7 +167,7 @@ export async function keep(id, value, ms = now()) {
 }
 /** @param {string} id */
 export const drop = id => pages('delete', id);
-/** The copies whose ids begin so, the newest first. @param {string} prefix @returns {Promise<{value: any, ms: number}[]>} */
+/** Returns the copies whose ids begin with the prefix, the newest first. @param {string} prefix @returns {Promise<{value: any, ms: number}[]>} */
 export async function find(prefix) {
 	const rows = /** @type {object[]} */ ((owner && (await lastSession()) && (await pages('getAll', beginningWith(prefix)))) || []);
 	const copies = await Promise.all(rows.map(row => vault.unseal(row).catch(() => null)));
@@ -186,7 +186,7 @@ function nameOf(method, request) {
 	const fields = Object.entries(request).filter(([name, value]) => value && name !== 'minIndex');
 	return method + JSON.stringify(Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))));
 }
-// A timetable is asked for the days around today, so tomorrow's request is another one.
+// A timetable is requested for the days around today, so tomorrow's request differs from today's.
 /** @param {string} method @param {Message} request */
 const isByDays = (method, request) => method === 'GetTimetable' && request.fromDay && request.toDay;
 /** @param {string} method @param {Message} request */
@@ -196,7 +196,7 @@ const nameOfDays = (method, request) => `days ${nameOf(method, {...request, from
 const hasPost = access => (access?.grants || []).some((/** @type {Message} */ g) => !/GUARDIAN|PUPIL/.test(g.role));
 /** @param {{grants?: Api.Grant[]}} [access] */
 const childrenIn = access => (access?.grants || []).filter(g => g.role === 'ROLE_GUARDIAN').map(g => g.pupil);
-/** Copies go after a block of texts, a dismissal, the end of a guardian's link, or too long a time. @param {Message} access */
+/** Deletes the copies after a block of texts, a dismissal, the end of a guardian's link, or when they are too old. @param {Message} access */
 async function noteAccess(access) {
 	const whose = owner,
 		row = await ownerRow(),

@@ -31,7 +31,7 @@ let isRead = false;
 const watchers = new Set();
 const tell = () => watchers.forEach(f => f());
 
-// Otherwise a second tab would go on naming a draft that was recorded in the first.
+// Tells other tabs of changes. Otherwise a second tab would still list a draft that was recorded in the first.
 const tabs = new BroadcastChannel(storeName('drafts'));
 tabs.onmessage = async (/** @type {MessageEvent<string>} */ {data: person}) => {
 	if (person !== author) return;
@@ -43,7 +43,7 @@ tabs.onmessage = async (/** @type {MessageEvent<string>} */ {data: person}) => {
 	tell();
 };
 let writes = 0;
-// When a silent store answers, it gives the drafts that it has kept back, and gets what was typed or sent meanwhile.
+// When the store answers again after a timeout, its drafts are read, and what was typed or sent meanwhile is written to it.
 vault.watch(async () => {
 	const person = author,
 		stored = !isRead && (await read());
@@ -65,7 +65,7 @@ export const all = (prefix = '') =>
 	[...drafts].filter(([key, d]) => key.startsWith(prefix) && !d.isQuiet).map(([key, d]) => ({...d, key}));
 /** Whether a closed window would lose a draft. */
 export const isAtRisk = () => unstored.size > 0;
-/** Whether the browser has refused to keep one. */
+/** Whether the browser has refused to store a draft. */
 export const hasFailed = () => [...unstored].some(([key, state]) => state === 'failed' && drafts.has(key));
 
 /** @param {string} key @param {Draft} draft */

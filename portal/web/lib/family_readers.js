@@ -29,7 +29,7 @@ export const adultsOf = family => (family?.readers || []).filter(reader => reade
 /** « с 15 декабря» @param {Api.ClosedLink} [closed] */
 export const sinceText = closed => (closed?.sinceDay ? ` с ${dayText(closed.sinceDay)}` : '');
 
-/** Tells the staff about which other children this parent must hear nothing. @param {{name: string, closedLinks?: Api.ClosedLink[]}} parent */
+/** Warns the staff of the other children about whom this parent must be told nothing. @param {{name: string, closedLinks?: Api.ClosedLink[]}} parent */
 export const warningsAbout = ({name, closedLinks = []}) =>
 	closedLinks.map(closed => {
 		const what = closed.restricted ? 'закрыт дневник другого ребёнка' : 'больше нет связи с другим ребёнком',
@@ -93,7 +93,7 @@ export function readerBoxes(family, ticked, changed) {
 		const adults = tickedAdults(family, ticked);
 		for (const {reader, box} of rows) box.checked = reader.role === 'ROLE_PUPIL' ? !!ticked.forPupils : adults.includes(reader);
 	}
-	// Guardians read all that their child gets, so the pupil's box goes with all the others.
+	// Guardians read all that their child gets, so ticking the pupil's box ticks all the others.
 	/** @param {Api.Reader} pressed */
 	function tick(pressed) {
 		const checked = rows.filter(row => row.box.checked).map(row => row.reader),

@@ -7,7 +7,7 @@ import {fill, h} from './ui.js';
 /** @import {Allowed, Prepared} from './files.js' */
 
 export const FILES_MAX = 4;
-// With such a list an iPhone turns its HEIC photos into JPEG by itself.
+// Given such a list of types, an iPhone converts its HEIC photos to JPEG by itself.
 const ACCEPTED = {any: '', photo: 'image/*', 'photo or PDF': 'image/*,application/pdf'};
 /** @type {Record<string, string>} */
 const GONE = {ATTACHED_FILE_STATE_DELETED: 'Файл уже удалён из журнала.', ATTACHED_FILE_STATE_HIDDEN: 'Файл скрыт школой.'};
@@ -38,7 +38,7 @@ export function filePicker(files, error, changed) {
 	let allowed = 'photo';
 	let preparing = 0;
 	const picker = {
-		// It must stay in the page while the camera is open.
+		// The input must stay in the page while the camera is open.
 		input,
 		files,
 		// For the elements whose buttons act on this picker.
@@ -63,7 +63,7 @@ export function filePicker(files, error, changed) {
 		const file = await prepare(chosen, allowed);
 		if (picker.files.some(other => other.sha256 === file.sha256)) return;
 		if (picker.files.length >= FILES_MAX) throw Error(`«${chosen.name}» не добавлен: можно не больше ${FILES_MAX} ${allowed === 'photo' ? 'фото' : 'файлов'}.`);
-		// All photos of a camera get one name.
+		// A camera gives all photos the same name, so duplicates get a number.
 		for (let n = 2, {name} = file; picker.files.some(other => other.name === file.name); n++) file.name = name.replace(/(\.\w+)?$/, ` ${n}$1`);
 		remember(file);
 		picker.set([...picker.files, file]);
@@ -84,7 +84,7 @@ export function filePicker(files, error, changed) {
 	return picker;
 }
 
-/** A block hides a file by its name, so that is a personal text. @param {Prepared[]} files @param {string} subject with whom they are erased */
+/** A block hides a file through its name, so the name is a personal text. @param {Prepared[]} files @param {string} subject with whom they are erased */
 export const attachmentsOf = (files, subject) =>
 	files.length ? files.map(({name, sha256, size}) => ({namePart: about(subject, name), sha256, size})) : undefined;
 

@@ -24,7 +24,7 @@ const FAMILY_FILE_MAX = 2 << 20,
 // The codes of gRPC for a busy portal, and for a session that has ended.
 const TRIED_AGAIN = [8, 16];
 
-/** The first bytes, one in each letter. @param {Blob} file */
+/** Returns the first bytes of the file as a string, one byte in each character. @param {Blob} file */
 const startOf = async file => String.fromCharCode(...new Uint8Array(await file.slice(0, 16).arrayBuffer()));
 
 /**
@@ -55,7 +55,7 @@ async function shrink(file, quality) {
 			canvas = Object.assign(document.createElement('canvas'), {width, height}),
 			pen = canvas.getContext('2d');
 		if (!pen) return null;
-		// JPEG would make what is transparent black.
+		// The background is painted white, because JPEG would turn transparent pixels black.
 		pen.fillStyle = 'white';
 		pen.fillRect(0, 0, width, height);
 		pen.imageSmoothingQuality = 'high';
@@ -114,7 +114,7 @@ export async function prepare(file, allowed = 'any') {
 		if (allowed === 'photo') throw Error(`«${name}» – не фото. Сфотографируйте работу или сделайте снимок экрана.`);
 		if (allowed !== 'any' && !start.startsWith('%PDF-')) throw Error(`«${name}» – не фото и не PDF. Сфотографируйте документ или сохраните его как PDF.`);
 		checkSize(name, file.size, most, advice);
-		// A copy: the file on the disk may change while its entry waits. Of the types only that of a GIF is believed.
+		// The bytes are copied: the file on disk may change while its entry waits. Only the type of a GIF is trusted.
 		blob = new Blob([await file.arrayBuffer()], {type: file.type === 'image/gif' ? file.type : BINARY});
 	}
 	if (!crypto.subtle) throw Error('Файлы можно прикладывать, только если адрес журнала начинается с https.');

@@ -1,4 +1,4 @@
-// What a teacher still has to record: the gaps that GetTimetable names, less what is on its way from this browser.
+// Lists what a teacher still has to record: the gaps from GetTimetable, minus those that this browser is sending.
 import {isForSome, workOf} from './book.js';
 import {clock, moment, now, today, until} from './dates.js';
 import {isPast, lessonLimit} from './limits.js';
@@ -75,7 +75,7 @@ export function withEntries(lessons, entries, pages) {
 
 /** «13:30». Each shift has its own first lesson, so a number names only a lesson without a bell. @param {Api.PlannedLesson} l */
 export const startText = l => (l.toMinute ? clock(l.fromMinute || 0) : `${l.slot}-й урок`);
-/** Whether this teacher is the one who holds the lesson. @param {Api.PlannedLesson} l */
+/** Whether this teacher gives the lesson. @param {Api.PlannedLesson} l */
 export const isMine = l => !l.cancelled && !+l.absent && (!+l.substitute || l.substitute === me.person);
 /** Without bells a lesson of today is over once it is recorded. @param {Api.PlannedLesson} l */
 export const isOver = l =>

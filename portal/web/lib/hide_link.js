@@ -1,4 +1,4 @@
-// The head's way from a comment or a message to the screen that hides it.
+// The link that takes the head from a comment or a message to the screen that hides it.
 import {LEVEL_OF_PROMISES} from './levels.js';
 import {me} from './me.js';
 import {h} from './ui.js';

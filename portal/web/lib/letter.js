@@ -60,7 +60,7 @@ function readersOf(given, name, ticked) {
 		if (family) fill(readers.boxes, readerBoxes(family, ticked, show));
 		return show();
 	}
-	// Without a network a shared computer lacks that module.
+	// Errors are ignored, because a shared computer cannot load family_readers.js without a network.
 	function renew() {
 		if (pupil) ask().catch(() => {});
 	}

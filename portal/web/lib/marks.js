@@ -5,7 +5,7 @@ import {ATTENDANCE_CODE, MARK_KIND, SCALES} from './words.js';
 /** @typedef {import('./words.js').Scale} Scale */
 /** @typedef {{markKind?: string, number?: number}} Mark */
 
-// What stands in a cell. The table of a page also uses these signs to tell marks apart.
+// The signs shown in a cell. The table of a page also uses them to tell marks apart.
 export const PASSED = MARK_KIND.MARK_KIND_PASSED.short,
 	FAILED = MARK_KIND.MARK_KIND_FAILED.short,
 	DEBT = MARK_KIND.MARK_KIND_DEBT.short,
@@ -24,7 +24,7 @@ export const scaleOf = subject => SCALES.find(s => s.value === subject.scale) ||
 /** @param {Scale} scale */
 export const numbersOf = ({lowest, highest}) =>
 	Array.from({length: highest && highest - lowest + 1}, (_, i) => String(lowest + i));
-/** What a period can end with. @param {Scale} scale */
+/** Returns the possible final marks of a period. @param {Scale} scale */
 export const finalsOf = scale => [...numbersOf(scale), ...(scale.hasPass ? [PASSED, FAILED] : []), NOT_ASSESSED, EXEMPT];
 /** @param {Scale} scale */
 export const rangeOf = scale => `${scale.lowest}–${scale.highest}`;

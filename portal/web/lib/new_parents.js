@@ -1,5 +1,5 @@
-// The parents whom the school has newly recorded, until this browser has recognised them. The school does not learn of that,
-// so whoever has taken the account cannot hide a new parent from its owner.
+// Tracks newly recorded parents until the user has recognised them in this browser. The school is not told about that, so
+// somebody who has taken over the account cannot hide a new parent from its owner.
 import {me} from './me.js';
 import {storeName} from './place.js';
 
@@ -8,7 +8,7 @@ export const isOfNewParent = note => note.act === 'UNUSUAL_ACT_PARENT_ADDED';
 const all = () => (me.notes || []).filter(isOfNewParent);
 const store = () => storeName(`parents/${me.person}`);
 
-/** It has no name, because the store is not encrypted. One entry may record two parents. @param {Api.AccessNote} note */
+/** The key contains no name, because the store is not encrypted. One entry may record two parents. @param {Api.AccessNote} note */
 const keyOf = note => `${note.recordedAtMs}/${note.person}/${all().filter(other => other.recordedAtMs === note.recordedAtMs).indexOf(note)}`;
 /** @param {Api.AccessNote} note */
 const isKnown = note => String(localStorage[store()]).split(' ').includes(keyOf(note));

@@ -1,4 +1,4 @@
-// Where this page stands: under /s/77/ in a portal of all schools, or at the root of a portal of one school.
+// The location of this page: under /s/77/ in a portal of all schools, or at the root of a portal of one school.
 
 /** The number of the school in the address, or '' in a portal of one school. */
 export const schoolInPath = /\/s\/(\d+)\/(?:index\.html)?$/.exec(location.pathname)?.[1] ?? '';
@@ -31,7 +31,7 @@ export function noteSchool(name) {
 /** The address of the list of schools. */
 export const ALL_SCHOOLS = '../../';
 
-/** Where the menu leads: the other schools at which somebody is signed in here. */
+/** Returns the other schools at which somebody is signed in in this browser, for the menu. */
 export const otherSchools = () =>
 	Object.entries(knownSchools())
 		.filter(([number]) => schoolInPath && number !== schoolInPath)

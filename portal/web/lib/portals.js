@@ -1,4 +1,4 @@
-// What each machine's portal knows by itself, such as its sessions and its alarms, is asked of all.
+// Asks the portals of all machines for the data that each keeps by itself, such as its sessions and its alarms.
 import {h} from './ui.js';
 import {read, subNames} from './api.js';
 import {me} from './me.js';
@@ -11,7 +11,7 @@ const ANSWER_MS = 60000;
  */
 
 /**
- * A portal that fails here says nothing of the network or of the session, so this does not go through post().
+ * A failure of one portal says nothing about the network or the session, so this function does not use post().
  * @param {string} method
  * @param {string} path behind api/
  * @param {object} [body]
@@ -23,7 +23,7 @@ export async function askEach(method, path, body = undefined, origins = subNames
 	async function ask(at) {
 		const {addressAt, isWell} = await import('./turn.js'),
 			headers = {Person: me.person, 'Content-Type': 'application/json'};
-		// A silent machine would keep the screen waiting for a minute.
+		// A machine that does not answer would keep the screen waiting for a minute.
 		if (!(await isWell(at))) return null;
 		const options = {method, headers, body: body && JSON.stringify(body), signal: AbortSignal.timeout(ANSWER_MS)};
 		return read(await fetch(addressAt(at, `api/${path}`), {...options, credentials: 'include'}));

@@ -7,7 +7,7 @@ import {storeName} from './place.js';
 const SETTINGS = storeName('proxy'),
 	PLACE = storeName('proxy-place');
 
-/** What the portal has last said of its proxy. @returns {Settings} */
+/** Returns the proxy settings that the portal last reported. @returns {Settings} */
 export const settings = () => JSON.parse(localStorage[SETTINGS] || '{}');
 /** Whether the school binds the provider's names. A bound person has no password, so `hasPassword` does not say who can sign in. */
 export const bindsNames = () => Boolean(settings().boundLogins);
@@ -33,7 +33,7 @@ export function signIn(place) {
 	leaves = true;
 	location.replace('api/session/proxy');
 }
-/** What signIn() was given, at the first start after it. @returns {?Place} */
+/** Returns the place that was passed to signIn(), at the first start after that call. @returns {?Place} */
 export function takePlace() {
 	const place = JSON.parse(sessionStorage[PLACE] || 'null');
 	sessionStorage.removeItem(PLACE);

@@ -14,9 +14,9 @@ const listen = (kinds, hear) => kinds.forEach(kind => globalThis.document && add
 
 // ---- The press. A browser gives no click to an element that was replaced or has moved away since the press began.
 
-/** `area` is where the control stood when the press began. @type {?{el: Element, event: Event, area: DOMRect, isRedrawn?: boolean}} */
+/** `area` is where the control was when the press began. @type {?{el: Element, event: Event, area: DOMRect, isRedrawn?: boolean}} */
 let press = null;
-/** Whether the last press has had its click from here. The browser's own would be a second one, or hit another control. */
+/** Whether this module has sent the click for the last press. The browser's own would be a second one, or hit another control. */
 let isClicked = false;
 /** @type {(area: DOMRect, e: MouseEvent) => boolean} */
 const isIn = (area, {clientX: x, clientY: y}) => area.left <= x && x <= area.right && area.top <= y && y <= area.bottom;
@@ -90,7 +90,7 @@ function handOverText(old, field) {
 	if (field.value === old.value || window.event?.target === old) return;
 	field.value = old.value;
 	field.dispatchEvent(new Event('input', {bubbles: true}));
-	// The browser tells of a change only if more is typed in the new field.
+	// The browser fires `change` only if more is typed in the new field.
 	const told = new AbortController(),
 		{signal} = told;
 	field.addEventListener('change', () => told.abort(), {signal});
@@ -99,7 +99,7 @@ function handOverText(old, field) {
 
 // ---- The focus
 
-/** What had the focus until h() took it out of the page, to build it into a new drawing. @type {?Element} */
+/** The element that had the focus until h() moved it out of the page into a new drawing. @type {?Element} */
 let takenOut = null;
 
 /** Must be called before a node of the page is put into another element. @param {Node} node */
@@ -129,10 +129,10 @@ function handOverFocus(old, el) {
 
 // ---- The redraw
 
-/** What region() of ui.js has made. @param {Element} box */
+/** Returns the elements that region() of ui.js has made. @param {Element} box */
 const regionsOf = box => (box.firstElementChild ? [...box.querySelectorAll('.scroll')] : []);
 
-/** Children that stay are not taken out, so they lose nothing. @type {(box: Element, nodes: (Node | string)[]) => void} */
+/** Children that remain are not removed from the page, so they keep their state. @type {(box: Element, nodes: (Node | string)[]) => void} */
 function replace(box, nodes) {
 	const staying = new Set(nodes);
 	isReplacing = true;
@@ -167,7 +167,7 @@ export function redraw(box, nodes) {
 	if (press && findPressed) {
 		const el = findPressed.same();
 		if (el) unfold(press.el, el);
-		// A control that is gone gets no click. Neither does the one that now stands under the finger.
+		// A control that is gone gets no click. Neither does the one that is now under the finger.
 		press.el = el || press.el;
 	}
 	for (const {old, find} of fields) {

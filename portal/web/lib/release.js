@@ -21,7 +21,7 @@ export async function askIfOld() {
 }
 
 let isStarted = false;
-/** Starts the worker, which fetches all files of the release. So it is called when the first screen is drawn. */
+/** Starts the worker, which fetches all files of the release. So call this only after the first screen is drawn. */
 export async function startWorker() {
 	loadTurn();
 	if (isStarted || !VERSION || !navigator.serviceWorker) return;

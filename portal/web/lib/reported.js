@@ -1,4 +1,4 @@
-// «Пропуски»: an absence of which a family has told, and the class teacher's answer to it.
+// «Пропуски»: an absence that a family has reported, and the class teacher's answer to it.
 import {dayText, spanText, today, when} from './dates.js';
 import {line, shortForm} from './form.js';
 import {letter} from './letter.js';
@@ -44,7 +44,7 @@ export function reportCard(report, {calls, excused}, then) {
 		within = calls.filter(c => fromDay <= c.day && c.day <= toDay),
 		present = within.filter(c => c.isPresent),
 		last = present[present.length - 1],
-		// He has come to school, and has gone home on the first day.
+		// The pupil came to school on the first day of the report, and then went home.
 		hasGone = last?.day === fromDay && !within.some(c => c.isAbsent && c.day === fromDay && c.slot < last.slot),
 		there = hasGone ? atLessons(present) : join([...new Set(present.map(c => c.day))].map(dayText)),
 		missed = within.filter(c => c.isAbsent && c.day === today()),
@@ -54,7 +54,7 @@ export function reportCard(report, {calls, excused}, then) {
 	/** @type {(first: number, end: number, absenceReason?: string) => unknown[]} */
 	const excuse = (first, end, absenceReason) => {
 		if (end < first) throw Error('Последний день не может быть раньше первого.');
-		// A prolonged illness stays one line. One with a document stays as the document says.
+		// An extended illness stays one record. A record with a document is not changed.
 		const old = excused.find(e => e.fromDay === first && e.day === first && e.absenceReason === absenceReason && !e.documentPart);
 		return [`Причина пропуска, ${pupilName}`, excuseEvent({pupil, fromDay: first, toDay: end, absenceReason}, old)];
 	};

@@ -1,5 +1,5 @@
-// Says which control of a new drawing is the same as one of the old drawing. In doubt none is: a click or a text that reached the
-// row of another pupil would be worse than a lost one.
+// Finds the control of a new drawing that matches one of the old drawing. If the match is uncertain, there is none: a click or a
+// text that reached the row of another pupil would be worse than a lost one.
 
 /** The first words of an element. In a row they usually name what the row is about. @param {Element} el */
 function firstWords(el) {
@@ -21,7 +21,7 @@ function nameOf(el) {
 		marks = ['type', 'name', 'placeholder'].map(name => el.getAttribute(name));
 	return JSON.stringify([el.getAttribute('aria-label') || text, marks, row && firstWords(row)]);
 }
-/** What tells controls of one name apart: their text, then the first words of each element around them. @type {(box: Element, el: Element) => unknown[]} */
+/** Returns what tells apart controls of one name: their text, then the first words of each ancestor. @type {(box: Element, el: Element) => unknown[]} */
 function placeOf(box, el) {
 	/** @type {unknown[]} */
 	const place = [el.textContent];
@@ -30,7 +30,7 @@ function placeOf(box, el) {
 }
 
 /**
- * Call it before the box is redrawn, and what it returns afterwards.
+ * Call this before the box is redrawn, and call the functions that it returns afterwards.
  * @param {HTMLElement} box
  * @param {Element} old a control in the box
  */
@@ -55,14 +55,14 @@ export function findAgain(box, old) {
 		const value = old.getAttribute(attribute);
 		return value && box.querySelector(`[${attribute}="${CSS.escape(value)}"]`);
 	}
-	/** A button that has only changed its text, such as «Показать» and «Скрыть», among others that are as they were. */
+	/** Finds a button that has only changed its text, such as «Показать» to «Скрыть», among unchanged buttons. */
 	function renamed() {
 		const now = ofKind(),
 			i = kindBefore.indexOf(old),
 			isRestSame = now.length === kindBefore.length && now.every((el, j) => (j === i) !== (nameOf(el) === namesBefore[j]));
 		return old.matches('button, summary') && isRestSame && !rowOf(old) && now[i];
 	}
-	// The focus does nothing by itself, so it may also go to a neighbour.
+	// Moving the focus triggers no action, so it may also go to a neighbouring control.
 	const forFocus = () => firstWith('id') || firstWith('data-key') || same() || firstWith('data-row') || renamed() || (box.tabIndex >= 0 && box);
 	return {same, forFocus};
 }

@@ -1,4 +1,4 @@
-// How the pupils of a class stand. The report results_class decides, so that all screens agree.
+// The academic standing of the pupils of a class. It comes from the report results_class, so that all screens agree.
 import {BACKGROUND, runReport} from './api.js';
 import * as device from './device.js';
 
@@ -26,7 +26,7 @@ export function standingsByIds(rows, {pupils = [], pages = []}) {
 	for (const pupil of listed) {
 		const namesakes = listed.filter(other => other.name === pupil.name),
 			numbers = [...new Set(rows.filter(row => row.Ученик === pupil.name).map(row => row['№']))];
-		// No standing is better than that of another pupil.
+		// If namesakes cannot be matched, showing no standing is better than showing another pupil's.
 		if (numbers.length !== namesakes.length) continue;
 		const cells = rows.filter(row => row['№'] === numbers[namesakes.indexOf(pupil)]),
 			looks = cells
@@ -38,7 +38,7 @@ export function standingsByIds(rows, {pupils = [], pages = []}) {
 }
 
 /**
- * An own device stores them beside the class, because no report runs without a network.
+ * Reads the standings. A personal device stores them beside the class, because no report runs without a network.
  * @param {string} classId
  * @param {Api.Answer<'GetClass'>} answer for one period
  * @param {boolean} isAhead it is for a later time without a network: a copy that fits will do, and is stored anew

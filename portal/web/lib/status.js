@@ -19,9 +19,9 @@ const isFamily = () => /GUARDIAN|PUPIL/.test(me.role);
 /** @returns {Entry[]} */
 export const unsent = () => [...store.having('waiting'), ...store.having('saving')].filter(store.isListed);
 export const count = () => store.having('refused').length + unsent().length + drafts.all().length;
-/** Whether the list behind the line has anything. */
+/** Whether the list that the line opens has any items. */
 export const hasMoreToSay = () => count() > 0 || link.asOf > 0 || store.status.isStoreSilent;
-/** The first time limit. @param {Entry[]} list */
+/** Returns the earliest time limit of the entries. @param {Entry[]} list */
 export const limit = list => Math.min(...list.map(e => e.due || Infinity));
 /** Whether this address belongs to the open screen. @param {string} href */
 export function isOpen(href) {
@@ -29,12 +29,12 @@ export function isOpen(href) {
 	return screen(href) === screen(location.hash);
 }
 
-/** The list is no part of a first page. It comes with the first press after the sign-in, before the network can go. @type {any} */
+/** The list is not loaded with a first page. It loads at the first press after the sign-in, before the network can fail. @type {any} */
 let behind;
 const load = async () => (behind ||= await store.rest.load().catch(() => undefined));
 for (const kind of ['click', 'keydown']) addEventListener(kind, () => me.person && load());
 store.watch(async () => !behind && count() && (await load()) && store.tell());
-/** All that is not recorded, for a dialog. */
+/** Returns the list of all that is not recorded, for a dialog. */
 export const details = () => behind?.details();
 
 /** @param {Entry[]} list */
@@ -98,7 +98,7 @@ export function makeStatus(bar, {signIn, readAnew}) {
 		const [look, text] = sentence();
 		state.className = join(['state', look, (hasMoreToSay() || store.status.signedOut) && 'opens'], ' ');
 		el.dataset.look = state.className;
-		// A screen reader says each change.
+		// A screen reader announces each change, so the line is filled only when its text differs.
 		if (state.dataset.now !== text) fill(state, (state.dataset.now = text));
 	}
 	function place() {

@@ -6,7 +6,7 @@ import {select} from './ui.js';
 import {SCALES, SUBJECT_KIND} from './words.js';
 
 export const hasKinds = () => me.level >= LEVEL_OF_FAMILIES;
-/** Its value is '' for lessons. @param {string} [chosen] @returns {HTMLSelectElement} */
+/** Makes the field for the kind of a subject. Its value is '' for lessons. @param {string} [chosen] @returns {HTMLSelectElement} */
 export const kindField = chosen =>
 	select([['', 'уроки'], ...Object.entries(SUBJECT_KIND).map(([kind, {name}]) => [kind, name])], {}, chosen || '');
 

@@ -5,7 +5,7 @@ import {h} from './ui.js';
 const ADDRESS = /\b(?:https?:\/\/|www\.(?=[\p{L}\d-]+\.\p{L}))[^\s<>"«»“”\p{Cc}\p{Cf}]+/giu;
 const CLOSING = {')': '(', ']': '[', '}': '{'};
 
-/** Leaves the full stop and the closing bracket to the sentence. @param {string} found */
+/** Cuts off a full stop or closing bracket that belongs to the sentence, not to the address. @param {string} found */
 function trimmed(found) {
 	let address = found;
 	/** @param {string} sign */

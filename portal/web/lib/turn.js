@@ -1,12 +1,12 @@
-// Several machines serve the page's name, and a browser stays for minutes with one that is lost. So when its machine refuses
-// or is silent, the app turns to another, by that one's own name. Page, service worker and stores stay where they are.
+// Several machines serve the page's host name, and a browser keeps using a failed one for minutes. So when its machine refuses or
+// does not answer, the app switches to another, by that one's own name. Page, service worker and stores do not move.
 import {either, subNames} from './api.js';
 
-// What a machine says of itself. A portal that is cut off from the journal may still have old data.
+// The states that a machine reports. A portal that is cut off from the journal may still have old data.
 const LOST = 0,
 	CUT_OFF = 1,
 	WELL = 2;
-// So long a request may be silent before its machine is asked whether it lives, and so long that question.
+// A request may go unanswered for this time before its machine is probed. The probe may take the same time.
 const PATIENCE_MS = 2000,
 	SLOW_PATIENCE_MS = 4000;
 // The portal sends a line to each watch every 25 seconds.
@@ -20,7 +20,7 @@ const REPEATABLE =
 	/^api\/(\w+Service\/(?!Append$)|files\/|export\/|(session|session\/(device|pages)|calendar|changes|genuine\/(proof|printout)|lists\/(preview|loads|topics))(\?|$))/;
 
 let origin = location.origin,
-	// It ends all requests to a machine that was left.
+	// Aborts all requests to a machine when the app switches away from it.
 	stay = new AbortController(),
 	patienceMs = PATIENCE_MS,
 	// When the machine has last answered, and when a search has last found no better one.
@@ -38,7 +38,7 @@ export function addressAt(at, path) {
 const after = ms => new Promise(done => setTimeout(done, ms));
 
 /**
- * With cookies, because a browser has other connections for requests without.
+ * The probe is sent with cookies, because a browser uses other connections for requests without them.
  * @param {string} at an origin
  * @param {AbortSignal} signal
  */
@@ -54,7 +54,7 @@ async function probe(at, signal) {
 /** @param {string} at an origin */
 export const isWell = async at => (await probe(at, AbortSignal.timeout(2 * SLOW_PATIENCE_MS))) === WELL;
 
-/** The first other machine that is well, or else one that is cut off. @param {AbortSignal} signal */
+/** Finds the first other machine that is healthy, or else one that is cut off. @param {AbortSignal} signal */
 function findOther(signal) {
 	/** @param {string} at */
 	async function offer(at) {
@@ -67,7 +67,7 @@ function findOther(signal) {
 	return Promise.any(others.map(offer)).catch(() => null);
 }
 
-/** A machine that is well gets one question, and the others none. @param {AbortSignal} signal ends the questions */
+/** If the current machine is healthy, it gets one probe and the others get none. @param {AbortSignal} signal ends the questions */
 async function choose(signal) {
 	const began = performance.now(),
 		own = probe(origin, signal);
@@ -80,7 +80,7 @@ async function choose(signal) {
 	const asked = performance.now(),
 		found = findOther(signal),
 		other = await Promise.race([found, own.then(state => (state === WELL ? null : found))]);
-	// On a slow link all answer late. So the own machine gets as long again as the other has needed.
+	// On a slow link all machines answer late. So the current machine gets as much extra time as the other one needed.
 	if (other && other.state > ((await Promise.race([own, after(performance.now() - asked)])) ?? LOST)) {
 		const left = stay;
 		origin = other.at;
@@ -89,7 +89,7 @@ async function choose(signal) {
 		left.abort();
 	} else inVainAt = performance.now();
 }
-/** Turns to another machine if that one is better. All requests share one search. */
+/** Switches to another machine if that one is in a better state. All requests share one search. */
 async function look() {
 	if (!navigator.onLine || performance.now() - inVainAt < PATIENCE_MS) return;
 	const over = new AbortController();
@@ -100,7 +100,7 @@ async function look() {
 }
 
 /**
- * While it waits, the machine is asked less and less often: an export may take minutes.
+ * While the request waits, its machine is probed less and less often: an export may take minutes.
  * @template T
  * @param {Promise<T>} coming
  */
@@ -136,14 +136,14 @@ function guarded(answer, isWatch) {
 }
 
 /**
- * As fetch(). A request that was ended by a turn, and is not repeated, fails with an AbortError: the network is not at fault.
+ * Like fetch(). A request ended by a switch, and not repeated, fails with an AbortError: the network is not at fault.
  * @param {string} path relative to the page
  * @param {RequestInit & {signal: AbortSignal}} options
  * @returns {Promise<Response>}
  */
 export async function request(path, options) {
 	const mayRepeat = options.method !== 'POST' || REPEATABLE.test(path);
-	// What nobody will repeat is not sent to a machine that may be lost.
+	// A request that nobody will repeat is not sent to a machine that may have failed.
 	if (!mayRepeat && !path.endsWith('/Append') && performance.now() - heardAt >= patienceMs) await look();
 	// Machines that fail in turns must not keep a request for ever.
 	for (let turns = subNames().length; ; turns--) {
@@ -161,7 +161,7 @@ export async function request(path, options) {
 	}
 }
 
-// A paper opens in a window of its own, from the machine that is in use at that moment.
+// A printout opens in a window of its own, from the machine that is in use at that moment.
 /** @param {Event} event */
 function leadPaper({target}) {
 	const element = target instanceof Element ? target.closest('a[href*="paper/"], form[action*="paper/"]') : null,

@@ -5,14 +5,14 @@ import {addressYear, h} from './ui.js';
 
 /** @typedef {Api.SchoolYearOpened} Year */
 
-// These are about today in every year.
+// These screens are about today, whichever year is chosen.
 const OF_TODAY = 'control home messages printouts notices calendar privacy requests genuine check account files export'.split(' ');
-// Where the choice of another year leads, from a screen that would show nothing of it.
+// The screen to open when another year is chosen on a screen that would show nothing of that year.
 /** @type {Record<string, string>} */
 const INSTEAD = {control: 'journals', home: 'subjects', topics: 'today'};
-// An address that begins with a class or a period.
+// The screens whose address begins with a class or a period.
 const WITH_ID = ['class', 'papers', 'absences', 'results', 'journals', 'plan', 'groups', 'council'];
-// Which part of an address is a day.
+// The position of the day among the parts of each screen's address.
 /** @type {Record<string, number>} */
 const DAY_AT = {today: 0, week: 1, subjects: 1, missed: 1, person: 1, subject: 2, 'plan/school': 1, 'plan/wall': 1};
 
@@ -40,7 +40,7 @@ async function ownYear(place, parts) {
 /** Reads the year of a screen before it opens. @param {string} place @param {string[]} parts of its address */
 export async function openYear(place, parts) {
 	const address = location.hash;
-	// A year may be younger than the sign-in.
+	// A year may have been created since the sign-in.
 	if (addressYear() && !namedYear()) await refresh();
 	const own = await ownYear(place, parts);
 	if (address !== location.hash) return;
@@ -80,7 +80,7 @@ export const yearChooser = place =>
 		h('div.menu', yearLinks(place))
 	);
 
-/** What stands under the bar while another year is chosen. @param {string} place */
+/** Makes the line under the bar that is shown while another year is chosen. @param {string} place */
 export function yearLine(place) {
 	const [year, present] = [chosenYear(), presentYear()];
 	if (year === present) return false;
