@@ -1,4 +1,4 @@
-// What a family reads of a missed day. The journal says whether it was the whole day, and what is known of the reason.
+// The texts that a family reads about a missed day. The journal says whether the whole day was missed, and any known reason.
 import {isParentOf} from '../lib/family.js';
 import {countsAbsences, periodAt} from '../lib/me.js';
 import {h, lessonsText} from '../lib/ui.js';
@@ -21,7 +21,7 @@ export function lateText({lesson}) {
 /** @param {number} count of one day */
 export const missedText = count => `${count > 1 ? 'Пропущено' : 'Пропущен'} ${lessonsText(count)}`;
 
-/** A node of an older release tells no missed days, and then nothing is said of the reason. @param {MissedDay} [missed] */
+/** A node of an older release returns no missed days, and then no reason is shown. @param {MissedDay} [missed] */
 export function reasonText(missed) {
 	if (!missed) return '';
 	const name = /** @type {Record<string, {name: string}>} */ (ABSENCE_REASON)[missed.absenceReason || '']?.name;

@@ -15,7 +15,7 @@ const hasWork = hour => !isLost(hour) && tasksOf(hour).length + hour.tests.lengt
 /** @param {Hour[]} hours */
 const namesOf = hours => [...new Set(hours.map(hour => hour.subjectName))];
 
-/** What is left to say of the day. @param {Hour[]} hours @param {Shown} shown */
+/** Returns the text about the rest of the day. @param {Hour[]} hours @param {Shown} shown */
 function restText(hours, {child, day}) {
 	const listed = namesOf(hours.filter(hasWork)),
 		awaited = namesOf(hours.filter(hour => isAwaited(hour, child))).filter(name => !listed.includes(name)),

@@ -18,7 +18,7 @@ const group = (title, ...kids) => h('fieldset', h('legend', title), h('div.picks
 /** The child's last school day in the week of his row. @param {import('./days.js').Shown} shown */
 function lastOfWeek({weeks, day}) {
 	const listed = pupilDays(weeks).filter(one => monday(one.day) === monday(day)),
-		// A class without a timetable has only its days off listed.
+		// For a class without a timetable, the journal lists only the days off.
 		usual = schoolDays(monday(day)).filter(other => !listed.some(one => one.day === other));
 	return listed.findLast(one => !isOff(one))?.day || usual.at(-1) || day;
 }

@@ -10,7 +10,7 @@ import {offText} from './lesson.js';
 /** @param {Change} change */
 const kindOf = change => change.changeKind.replace('DIARY_CHANGE_KIND_', '');
 
-/** What holds no longer, and what is said of it. The words fit a work of any gender. @param {Change} change */
+/** Returns the former value and the text about its change. The words fit a work of any grammatical gender. @param {Change} change */
 export function changeWords(change) {
 	const {day, toDay, mark, workKind} = change,
 		/** @type {Record<string, () => string[]>} */

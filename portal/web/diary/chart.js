@@ -1,4 +1,4 @@
-// The running mean as SVG. The charts have no colours of their own, and their numbers also stand beside them as text.
+// Draws the running mean as SVG. The charts have no colours of their own, and their numbers are also shown as text.
 import {svg} from '../lib/svg.js';
 import {hundredths} from '../lib/ui.js';
 import {meanOf} from '../lib/mean.js';
@@ -23,11 +23,11 @@ export function sparkline(marks) {
 
 const WIDTH = 328,
 	LEFT = 30,
-	// The caption of the zone stands above the chart, where no line can cross it.
+	// The caption of the zone is above the chart, where no line can cross it.
 	TOP = 38,
 	HEIGHT = 84,
 	MARKS_AT = TOP + HEIGHT + 34,
-	// So many marks have room for their labels. Of more, the chart shows the last ones.
+	// There is room for the labels of this many marks. If there are more, the chart shows the last ones.
 	POINTS_MAX = 12,
 	WISHED_MAX = 4;
 /** @param {number} x @param {number} y @param {string} text @param {string} look @param {string} anchor */
@@ -54,7 +54,7 @@ export function trendChart(marks, goal, highest, isOpen) {
 	const y = value => TOP + (HEIGHT * (high - value)) / (high - low);
 	const last = shown.length - 1,
 		end = last + wished,
-		// The mean stands under the last point. A line that has risen comes from there, so the figure then moves to the right.
+		// The mean is written under the last point. A rising line would cross it there, so the figure then moves to the right.
 		hasRisen = means[last - 1] < mean,
 		zoneTop = y(Math.min(high, goal.border + 100)),
 		ticks = Array.from({length: (high - low) / 50 + 1}, (_, i) => low + 50 * i),

@@ -92,8 +92,8 @@ function rowsOf(shown) {
 }
 
 /**
- * Children who have different days before them stand under different headings. Past reports come last, so that they push no child's
- * «Не придёт» off the screen.
+ * Children whose rows are about different days are listed under different headings. Past reports come last, so that they push no
+ * child's «Не придёт» off the screen.
  * @param {Shown[]} all
  */
 export function dayRows(all) {

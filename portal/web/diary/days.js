@@ -25,14 +25,14 @@ import {specialDay, specialLine, startPart} from './special.js';
  * @property {() => unknown} loadReports
  */
 
-// More days without a lesson are holidays, and not a long weekend or a short timetable.
+// A longer gap between lessons counts as holidays, and not as a long weekend or a short timetable.
 const HOLIDAY_DAYS = 7,
 	SUMMER_DAYS = 120;
 export const FOR_DAY = ['воскресенье', 'понедельник', 'вторник', 'среду', 'четверг', 'пятницу', 'субботу'];
 
 /**
- * By the school's calendar, which may not be that of the pupil's class. It serves where the journal names no school day: before its
- * answer has come, and for a class without a timetable.
+ * Returns the next school day by the school's calendar, which may differ from that of the pupil's class. It is used where the
+ * journal names no school day: before its answer has come, and for a class without a timetable.
  * @param {number} from
  */
 export function nextSchoolDay(from) {
@@ -49,7 +49,7 @@ export function dayOfRow(weeks) {
 		first = addDays(today(), now() < lastBell(today(), hoursOn(hours, today())) ? 0 : 1),
 		back = dayOfReturn(weeks),
 		found = pupilDays(weeks).find(({day, reason}) => day >= first && (day >= back || reason));
-	// A class without a timetable has only its days off listed.
+	// For a class without a timetable, the journal lists only the days off.
 	return Math.min(found?.day || Infinity, schoolDaysOf(weeks).find(day => day >= first) || nextSchoolDay(first));
 }
 
@@ -83,7 +83,7 @@ const schoolDaysOf = weeks =>
 		])
 	].filter(Boolean);
 
-/** Like special days in a row are one. Plain holidays have a line of their own. @param {Shown} shown @param {number} from */
+/** Merges consecutive special days of the same kind. Plain holidays have a line of their own. @param {Shown} shown @param {number} from */
 function specialDays({weeks}, from) {
 	/** @type {{from: number, to: number, title: string, reason?: string}[]} */
 	const runs = [];
@@ -155,7 +155,7 @@ export function holidayPart(all) {
 	return day > 0 && h('p.calm', h('b', 'Каникулы.'), ` В школу ${dayText(day)}.`);
 }
 
-/** One child's days to prepare for, with all their lessons. @param {Shown} shown */
+/** Shows the days for which one child has to prepare, with all their lessons. @param {Shown} shown */
 export function ownDays(shown) {
 	const {child, weeks} = shown,
 		hours = weeks.flatMap(week => week.hours),

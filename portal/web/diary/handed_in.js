@@ -30,7 +30,7 @@ export function sentWork(pupil, work, week) {
 	return entry && !(+entry.index <= +week.index) ? entry : undefined;
 }
 
-/** Calls f when such an entry has changed its state, or its session has ended. @param {() => unknown} f @returns {() => unknown} stops that */
+/** Calls f when an entry that hands in a work changes its state, or its session ends. @param {() => unknown} f @returns {() => unknown} stops that */
 export function watchSentWorks(f) {
 	const states = () => String(entries().flatMap(e => (e.events[0].homeworkHandedIn ? [e.id, e.state, status.signedOut] : [])));
 	let before = states();
@@ -50,7 +50,7 @@ export function stateText({state, mark}) {
 }
 
 /**
- * A teacher's words about handed-in photos stand beside the mark, and must not be taken for its comment.
+ * A teacher's words about handed-in photos are shown beside the mark, and must not be taken for its comment.
  * @param {{recordedAtMs: string}} answer
  * @param {Api.PageMark[]} marks of its lesson
  * @param {Api.HandedInWork[]} works of its lesson, if they were read
@@ -58,7 +58,7 @@ export function stateText({state, mark}) {
 export function titleOfAnswer({recordedAtMs: ms}, marks = [], works = []) {
 	if (works.length && works.every(work => +ms < +work.recordedAtMs)) return 'Замечание к прежней работе: ';
 	if (works.some(({state, answer}) => state === RETURNED && answer.recordedAtMs === ms)) return 'Что исправить: ';
-	// They may be those of a return, which the journal does not tell from others.
+	// The words may have come with a returned work. The journal does not tell those from other answers.
 	const isBefore = marks.some(mark => mark.work && +ms < +mark.recordedAtMs) && !marks.some(mark => mark.recordedAtMs === ms);
 	return isBefore ? 'Написано до отметки: ' : '';
 }
@@ -68,14 +68,14 @@ export function commentText(comment, {lesson, marks}, works = []) {
 	return comment.text && `${comment.isAnswer ? titleOfAnswer(comment, marks, handed) : ''}${comment.text}`;
 }
 
-/** Each answer has all returned works, so only the newest one is asked. @param {string} pupil @param {Week[]} weeks */
+/** Each answer lists all returned works, so only the newest answer is used. @param {string} pupil @param {Week[]} weeks */
 export function returnedWorks(pupil, weeks) {
 	const [week] = [...weeks].sort((a, b) => +b.index - +a.index),
 		works = new Map((week?.worksToHandIn || []).map(work => [work.work, work]));
 	return [...works.values()].filter(({work, closed, handedIn}) => !closed && handedIn?.[0].state === RETURNED && sentWork(pupil, work, week)?.state !== 'recorded');
 }
 
-/** The way to the work, under its homework. @param {Pick<Homework, 'work'>} task @param {string} pupil @param {Week} [week] */
+/** Makes the link to the work, shown under its homework. @param {Pick<Homework, 'work'>} task @param {string} pupil @param {Week} [week] */
 export function handInLine(task, pupil, week) {
 	const work = week?.worksToHandIn?.find(one => one.work === task.work);
 	if (!week || !work) return null;

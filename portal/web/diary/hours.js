@@ -23,11 +23,11 @@ const USUAL_END = 15 * 60;
 /** @type {(id: string) => {name?: string, homework?: boolean, scale?: string}} */
 export const subjectById = subjectOf;
 
-/** A teacher says in these words that there is no homework. @param {Homework} homework */
+/** Whether the text is the teacher's way to say that there is no homework. @param {Homework} homework */
 const isNothing = ({text = '', attachments}) => !attachments?.length && /^(не задано)?\.?$/i.test(text.trim());
 /** @param {Homework} homework */
 export const isTask = homework => !homework.isAnnouncement && !isNothing(homework);
-/** What there is to do for this hour. @param {Hour} hour */
+/** Returns the tasks that are due at this hour. @param {Hour} hour */
 export const tasksOf = hour => hour.due.filter(isTask);
 
 /** Whether nothing is to be done for this hour, because its lesson does not take place. @param {Hour} hour */

@@ -1,4 +1,4 @@
-// A guardian tells the school that a child stays away or why he was away, or changes what he has told.
+// The form in which a guardian reports a child's absence, gives the reason for a past one, or changes a report.
 import {addDays, dayText, monday, today} from '../lib/dates.js';
 import {children, choose, isParentOf} from '../lib/family.js';
 import {alert, attempt} from '../lib/form.js';
@@ -9,7 +9,7 @@ import {button, column, dayField, field, go, h, redirect, select} from '../lib/u
 import {ILLNESS, readReports} from './illness.js';
 import {shortName} from './kids.js';
 
-// As the journal's rule has them.
+// These limits match the journal's rule.
 const BACK_DAYS = 31,
 	AHEAD_DAYS = 92;
 export const REASONS = [
@@ -115,7 +115,7 @@ function showForm(root, id, {title, who, offered, firstDay, old, shortcuts, back
  * @param {{sentAtMs?: string, missedDay?: number}} about the report to change, or the day of the diary to explain
  */
 export default async function illForm(root, id, {sentAtMs, missedDay}) {
-	// Where the journal takes no report, a letter to the class teacher does.
+	// Where the journal accepts no report, the guardian writes to the class teacher instead.
 	if (missedDay && (!(me.level >= LEVEL_OF_SECOND_YEAR) || missedDay < addDays(today(), -BACK_DAYS))) return redirect(`#/messages/${id}/${missedDay}`);
 	const pupil = choose(id),
 		/** @type {Child[]} */

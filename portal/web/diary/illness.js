@@ -1,4 +1,4 @@
-// «Главная»: what has become of the family's reports of absences.
+// «Главная»: the state of the family's reports of absences.
 import {call} from '../lib/api.js';
 import {addDays, spanText, today, when} from '../lib/dates.js';
 import {isParentOf} from '../lib/family.js';
@@ -49,7 +49,7 @@ export function reportRows({child, day, reports, loadReports}, pupilDay) {
 			isIll = absenceReason === ILLNESS,
 			own = fromDay <= day && day <= toDay ? pupilDay : undefined,
 			special = specialDay(own);
-		// A verb of the past would need the child's sex.
+		// A Russian verb in the past tense would need the child's sex, so a noun is used.
 		return [
 			h('p', h('b', child.given), ' ', toDay < day ? 'пропуск' : isDistant(own) ? 'пропустит' : 'не придёт'),
 			h('small', h('a', {href: `#/week/${child.id}/${fromDay}`, title: 'Задания за эти дни'}, span), isIll && ', болезнь'),

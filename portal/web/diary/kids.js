@@ -1,4 +1,4 @@
-// What stands over each of the family's screens: the children by name, and a note at the right.
+// The header of each of the family's screens: the children by name, and a note at the right.
 import {dot} from '../lib/family.js';
 import {otherSchools} from '../lib/place.js';
 import {h, join} from '../lib/ui.js';

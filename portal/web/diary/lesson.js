@@ -37,7 +37,7 @@ function works(hour) {
 	const held = (hour.lesson?.works || []).filter(work => work.workKind !== 'WORK_KIND_ANSWER' && !isHomework(work)),
 		planned = hour.tests.filter(test => !held.some(work => work.workKind === test.workKind));
 	return [...held, ...planned].map(work => {
-		// A frame around a long title would break into several.
+		// Only the kind gets a frame, because a frame around a long title would break into several.
 		const [kind, ...about] = nameOf(work).split(': ');
 		return [' ', h('span.test', kind), about.length > 0 && h('p.aside', about.join(': '))];
 	});
@@ -61,7 +61,7 @@ function title(hour) {
 			h('span.change', offText(hour)),
 			hour.movedToDay && h('p.aside', `на ${placeText(hour, hour.movedToDay, hour.movedToSlot)}`)
 		];
-	// Whoever has missed a lesson needs its teacher, and no longer its room.
+	// A pupil who has missed a lesson needs its teacher's name, not its room.
 	const room = /^\d/.test(hour.room || '') ? `каб. ${hour.room}` : hour.room,
 		note = hour.teacherName ? initials(hour.teacherName) : hour.remote ? 'дистанционно' : room;
 	const kind = SUBJECT_KIND[hour.subjectKind || '']?.name;
@@ -118,7 +118,7 @@ function homework(hour, view) {
 	return !isLost(hour) && !hour.subjectKind && !hour.tests.length && !isUnsaid(hour, child) && h('p.dim', 'Не задано');
 }
 
-/** What the child would have copied from the board. @param {Hour} hour @param {View} view */
+/** Shows the homework that was set in this lesson, as the child would have copied it from the board. @param {Hour} hour @param {View} view */
 const setTasks = (hour, {child, week}) =>
 	(hour.lesson?.homework || []).filter(isTask).map(task => {
 		const {text, dueDay, attachments, pupils} = task,
@@ -127,8 +127,8 @@ const setTasks = (hour, {child, week}) =>
 	});
 
 /**
- * A handed-in work stands at the lesson that gave it, if no homework of the week leads to it. The teacher may have taken back her
- * wish for photos, or the pupil may have left the class before the work was due.
+ * A handed-in work is shown at the lesson that set it, if no homework of the week links to it. The teacher may have withdrawn her
+ * request for photos, or the pupil may have left the class before the work was due.
  * @param {Hour} hour @param {View} view
  */
 function formerWorks(hour, {child, week}) {

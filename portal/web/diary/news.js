@@ -32,7 +32,7 @@ const envelope = () =>
 		{class: 'envelope', viewBox: '0 0 18 14', role: 'img', 'aria-label': 'Сообщение'},
 		svg('path', {d: 'M1 1h16v12H1zM1 2l8 6 8-6'})
 	);
-/** A mark stands in a cell, so that it is not read as a lesson's number. @param {string} text */
+/** A mark is drawn in a cell, so that it is not read as a lesson's number. @param {string} text */
 const cell = text => () => h('b.cell', text);
 /** @param {string} text @param {boolean} [isAmber] */
 const warning = (text, isAmber) => () => h(isAmber ? 'b.warn.aside' : 'b.aside', text);
@@ -91,7 +91,7 @@ function absences(pupil, hours, isNews) {
 	});
 }
 
-/** Two marks of one work belong together, but a debt stands alone. @param {import('./hours.js').Mark[]} all of one lesson */
+/** Groups the marks by work. A debt forms a group apart from the marks. @param {import('./hours.js').Mark[]} all of one lesson */
 function byWork(all) {
 	const keys = all.map((m, i) => (m.work ? `${m.work} ${markText(m.mark) === DEBT}` : i));
 	return [...new Set(keys)].map(key => all.filter((_, i) => keys[i] === key).sort((a, b) => (a.slot || 0) - (b.slot || 0)));

@@ -68,7 +68,7 @@ export async function readPeriod(child, day) {
 		subjects.set(name, one);
 		return one;
 	}
-	// The sheet of another school names no days.
+	// The marks brought from another school have no dates.
 	for (const brought of child.brought) {
 		const {name} = subjectById(brought.subject),
 			counts = brought.period === period?.period || (brought.period === before?.period && halves.includes(brought.subject));

@@ -23,7 +23,7 @@ export const familyRole = () => heldOf(FAMILY),
 	staffRole = () => (me.level >= LEVEL_OF_SIGNATURES ? heldOf(STAFF) : undefined);
 /** Whether a push may say how a child's day has changed. The person reads that before switching pushes on. */
 const hasDayTexts = () => me.level >= LEVEL_OF_FAMILIES && !!familyRole();
-// By this app.js knows whether a sign-in concerns this module. It holds what remember() has noted.
+// This key tells app.js whether a sign-in concerns this module. It stores what remember() has noted.
 const MARK = storeName('push');
 
 const manager = async () => {
@@ -75,7 +75,7 @@ async function renew({key, devices, nextDevice}, present) {
 }
 
 /**
- * The subscription of this browser. One of a session that has run out moves to the present session, to end with it.
+ * Returns this browser's subscription. That of an expired session is moved to the current session, so that it ends with it.
  * @param {Pushes} pushes
  */
 export async function ownSubscription(pushes) {
@@ -87,13 +87,13 @@ export async function ownSubscription(pushes) {
 	return own;
 }
 
-/** At the app's start. It ends nothing, because a new subscription may still wait in the queue. */
+/** Runs at the app's start. It ends no subscription, because a new one may still wait in the queue. */
 export async function followBrowser() {
 	const {push} = await notices();
 	if (push) await ownSubscription(push);
 }
 
-/** After a sign-in. What is of another person, or has ended, must not come here any more. */
+/** Runs after a sign-in. Pushes of another person's subscription, or of an ended one, must no longer arrive here. */
 export async function followSession() {
 	const {push} = await notices();
 	if (push && !(await ownSubscription(push))) await unsubscribe();
@@ -101,7 +101,7 @@ export async function followSession() {
 
 /** @returns {Promise<Device | undefined>} nothing if the person has not allowed it */
 async function subscribe() {
-	// Safari asks only while the tap is fresh.
+	// Safari asks for the permission only right after a tap.
 	if ((await Notification.requestPermission()) !== 'granted') return undefined;
 	const pushManager = await manager();
 	if (!pushManager) throw Error('Журнал ещё загружается на это устройство. Попробуйте через минуту.');
@@ -122,7 +122,7 @@ function obstacle() {
 	if ('PushManager' in window && 'Notification' in window) {
 		return Notification.permission === 'denied' ? ['Браузер запретил уведомления', 'Разрешите их в настройках этого сайта.'] : undefined;
 	}
-	// Only Safari has this property, and of its devices only iPhone and iPad are touched.
+	// Only Safari has `standalone`, and of its devices only iPhone and iPad have a touch screen.
 	if (!('standalone' in navigator && navigator.maxTouchPoints)) return ['Этот браузер не показывает уведомлений', 'Попробуйте другой браузер.'];
 	return navigator.standalone
 		? ['На iPhone нужна iOS 16.4 или новее', 'Обновите систему, чтобы получать уведомления на этом телефоне.']

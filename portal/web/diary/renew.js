@@ -1,4 +1,4 @@
-// How an open screen reads anew. After a change nobody waits for that, so it goes behind the screens that people open.
+// Reloads the data of an open screen. Nobody waits for a reload after a change, so it yields to screens that people open.
 import {BACKGROUND} from '../lib/api.js';
 
 const AGAIN_MS = 10000,
@@ -30,13 +30,13 @@ export function inTurn(load) {
 	async function loadOnce() {
 		const more = isAwaited ? undefined : BACKGROUND;
 		isWanted = isAwaited = false;
-		// The usual read may have given a stored copy, or only a part.
+		// A foreground read may have returned a stored copy, or only a part of the data.
 		if (more) isStale = false;
 		await load(more).catch(error => {
 			const isLost = error.offline && error.code !== 16;
 			if (!more || !(isLost || error.code === 8)) return;
 			isStale = true;
-			// The usual read knows what to show without a network.
+			// A foreground read handles the lack of a network itself.
 			if (isLost) isWanted = isAwaited = true;
 		});
 	}

@@ -6,7 +6,7 @@ import {meanOf, sumsOf} from '../lib/mean.js';
  * @typedef {{highest: number, fair: number, good: number, top: number}} Borders
  */
 
-// Fewer marks say too little for a chart or for advice.
+// Fewer marks than this say too little for a chart or for advice.
 export const ENOUGH = 3;
 
 /** The mean after each mark. @param {Counted[]} marks */

@@ -15,9 +15,9 @@ import {orElse} from './renew.js';
  * @typedef {import('./hours.js').Week} Week
  */
 
-// So long the dots on the arrows of «Дневник» may rest on what this window has read before.
+// For this time the dots on the arrows of «Дневник» may rely on what this window has read before.
 const RECENT_MS = 5 * 60000;
-/** Of each week that was read: when, and the time of its newest fact. @type {Map<string, {index: string, readAt: number, ms: number}>} */
+/** For each week that was read: when it was read, and the time of its newest fact. @type {Map<string, {index: string, readAt: number, ms: number}>} */
 const recent = new Map();
 onRestore(() => recent.clear());
 /** @param {string} pupil @param {number} monday */
@@ -49,10 +49,10 @@ function weekOf(pupil, monday, diary) {
 		lines.map(({subjectName, lesson}, i) => ({day: lesson?.day || monday, page: '', subject: '', subjectName, line: i + 1, dueLine: i + 1}));
 	/** @param {import('./hours.js').Planned} of */
 	const cancelledSlot = ({page, day}) => planned.find(hour => hour.cancelled && hour.page === page && hour.day === day)?.slot;
-	// A work stands at its cancelled lesson, so the hour that the node has added for it is left out.
+	// A work is shown at its cancelled lesson, so the hour that the node has added for it is left out.
 	const all = planned.filter(hour => hour.slot || hour.line || !cancelledSlot(hour)),
 		works = (diary.plannedWorks || []).map(work => (all.some(hour => isAt(work, hour)) ? work : {...work, slot: cancelledSlot(work)}));
-	// Any other work without its lesson gets an hour of its own. Below level 12 the node adds none, so that old papers keep their text.
+	// Any other work without a lesson gets its own hour. Below level 12 the node adds none, so old printouts keep their text.
 	for (const work of works) if (!all.some(hour => isAt(work, hour))) all.push(work);
 	all.sort((a, b) => a.day - b.day);
 	// Below level 13 the node does not say that the lesson of a work is cancelled.
@@ -83,7 +83,7 @@ export const readWeek = async (pupil, monday, read = call) => weekOf(pupil, mond
 /** @param {object} [more] headers @returns {Api.Read} */
 export const readerWith = more => (method, request) => call(method, request, undefined, more);
 
-/** newestMs() of a week. It is read unless this window has just done so. @param {string} pupil @param {number} monday */
+/** Returns newestMs() of a week. Reads the week unless this window has just read it. @param {string} pupil @param {number} monday */
 export async function newestMsOfWeek(pupil, monday) {
 	const known = recent.get(recentKey(pupil, monday));
 	if (known && showsNewest(known) && Math.abs(Date.now() - known.readAt) < RECENT_MS) return known.ms;
@@ -115,7 +115,7 @@ function cutWeek(diary, monday) {
 async function readTogether(pupil, mondays, needed, more) {
 	async function askSchool() {
 		const {body, asOf} = await answerOf('GetDiary', requestFor(pupil, mondays[0], mondays.at(-1)), undefined, more);
-		// It has become too large for one answer.
+		// The weeks are too large for one answer, so each is read separately.
 		if (body.nextDay) return {weeks: await Promise.all(mondays.map(monday => readWeek(pupil, monday, readerWith(more))))};
 		const parts = mondays.map(monday => cutWeek(body, monday));
 		await Promise.all(parts.map((part, i) => device.keepAnswer('GetDiary', requestFor(pupil, mondays[i]), part, asOf)));
@@ -143,7 +143,7 @@ function inRows(mondays) {
 }
 
 /**
- * It fails without the needed week. Others may be missing, as when there is no network.
+ * Fails if the needed week cannot be read. Other weeks may be missing, for example without a network.
  * @param {string} pupil @param {number[]} mondays in their order @param {number} needed one of them @param {object} [more] headers
  * @returns {Promise<Week[]>}
  */
