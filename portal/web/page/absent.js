@@ -1,5 +1,5 @@
-// Beside a pupil's name, until the roll call: that the family has told of an absence, or that he missed the lesson before.
-// Neither sets «н»: only the teacher does, for each pupil or by «Нет тех же» for all who missed that lesson.
+// Hints beside a pupil's name until the roll call: the family has reported an absence, or he missed the previous lesson. No hint
+// sets «н»: only the teacher does, for each pupil or by «Нет тех же» for all who missed that lesson.
 import {fresh, link} from '../lib/api.js';
 import {cellText, onPage, surname} from '../lib/book.js';
 import {today} from '../lib/dates.js';
@@ -8,7 +8,7 @@ import {ABSENT, ATT, DEBT} from '../lib/marks.js';
 import {me} from '../lib/me.js';
 import {h, join} from '../lib/ui.js';
 
-// Other teachers' roll calls are no change of this page, so nothing tells of them.
+// The roll calls of other teachers do not change this page, so no watch reports them.
 const AGAIN_MS = 60000;
 
 /** @import {Lesson} from '../lib/book.js' */
@@ -55,9 +55,9 @@ export function makeHints(page, grid, changed) {
 		return {
 			line: () => [h('span.dim', 'Не было: '), names],
 			remark: `До этого не было: ${names}`,
-			/** The text of the button, and its act. @type {(record: () => void) => [string, () => void]} */
+			/** The text of the button, and its action. @type {(record: () => void) => [string, () => void]} */
 			answer: record => [`Нет тех же: ${pupils.length}`, () => pencilIn() && record()],
-			// It is there only while the cursor is at one of them.
+			// This action exists only while the cursor is on one of these pupils.
 			sayHere: pupils.includes(chosen) ? () => here.add(`${lesson.place}/${chosen.id}`) && changed() : undefined
 		};
 	}

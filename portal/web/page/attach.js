@@ -1,10 +1,10 @@
-// The files in the form of a lesson: choosing them, their way to the school, and what has gone wrong.
+// The files in the form of a lesson: choosing them, uploading them, and showing errors.
 import {remember, showFile} from '../lib/attachments.js';
 import {fill, h} from '../lib/ui.js';
 
 /** @typedef {import('../lib/attachments.js').Attachment} Attachment */
 
-// Most lessons have no file, so this is no part of the teacher's first page.
+// Most lessons have no file, so files.js is not loaded with the teacher's first page.
 const files = () =>
 	import('../lib/files.js').catch(() => {
 		throw Error('Нет связи со школой. Обновите страницу, когда она появится.');
@@ -23,7 +23,7 @@ export function makeAttach(form, role, changed) {
 		count = h('span.brief'),
 		input = h('input', {type: 'file', multiple: true, hidden: true, onchange: () => add([...input.files])}),
 		/** @type {HTMLElement} */ button = h('button.attach', {onclick: () => input.click()}, 'Фото или файл', count);
-	// Of each file its line, and under it how its upload goes.
+	// For each file: its line, and under it the state of its upload.
 	/** @type {Map<Attachment, {line: HTMLElement, note: HTMLElement, isRefused?: boolean}>} */
 	const lines = new Map();
 	let preparing = 0;

@@ -1,4 +1,4 @@
-// Homework for a lesson to come. The journal records homework at the lesson where it is given, so this takes the last one.
+// Sets homework for a future lesson. The journal records homework at the lesson that gives it, so the last lesson is used.
 import {dayText, today} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {isPast, lessonLimit} from '../lib/limits.js';

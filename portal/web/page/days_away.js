@@ -6,7 +6,7 @@ import {holds} from '../lib/me.js';
 
 /** @type {(away: Away, day: number) => boolean} */
 const isAtHome = (away, day) => away.plans.some(plan => holds(plan, day));
-/** Why the pupil takes no mark and no absence on that day; '' if he does. @type {(p: {away: Away[]}, day: number) => string} */
+/** Returns why the pupil can get no mark or absence on that day, or '' if he can. @type {(p: {away: Away[]}, day: number) => string} */
 export function whyAway(p, day) {
 	const away = p.away.find(days => holds(days, day));
 	if (!away) return '';

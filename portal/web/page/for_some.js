@@ -49,7 +49,7 @@ export default function askForSome(page, lessons, host, old) {
 	function onsubmit(e) {
 		e.preventDefault();
 		const set = typed();
-		// Without pupils the journal would give it to the whole class.
+		// With no pupils listed, the journal would give the homework to the whole class.
 		if (!set.pupils.length) fill(error, 'Отметьте, кому это задано.');
 		else if (!set.text) fill(error, 'Напишите задание.');
 		else if (Object.entries(set).every(([name, value]) => String(value) === String(old?.[/** @type {keyof typeof set} */ (name)]))) close();

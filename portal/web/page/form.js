@@ -31,7 +31,7 @@ export function makeForm(page, lessons, lesson, host) {
 		changed();
 	};
 	const attach = makeAttach(form, page.may?.role || '', changed),
-		// A picture from the clipboard, or a file that is dropped. Text from Word comes with a picture of itself.
+		// Accepts a pasted picture or a dropped file. Text pasted from Word comes with a picture of itself.
 		/** @type {(e: Event, data: DataTransfer | null) => void} */
 		take = (e, data) => {
 			if (!data?.files.length || (e.type === 'paste' && data.types.includes('text/plain'))) return;
@@ -64,7 +64,7 @@ export function makeForm(page, lessons, lesson, host) {
 		fill(photosNote, form.photos && [limit, !photoColumnOf(lesson) && 'В журнале появится столбец «д/з».']);
 		photosEnd.hidden = !form.was.photos || wantsPhotos(form);
 	}
-	/** Homework is given only by the teacher's own act, so a text is offered and not filled in. @type {(label: string, text: string) => Node} */
+	/** Only the teacher's own action sets homework, so a text is offered and not filled in. @type {(label: string, text: string) => Node} */
 	const offer = (label, text) =>
 		small(label, () => {
 			form.homework = text;
@@ -150,7 +150,7 @@ export function makeForm(page, lessons, lesson, host) {
 		draw,
 		/** The lessons of parallel classes that get this homework too. */
 		chosen: () => parallels.filter(l => form.same.includes(l.page.page)),
-		/** Whether it may be recorded. If not, the form says why. */
+		/** Whether the lesson may be recorded. If not, the form says why. */
 		isReady() {
 			if (excess()) (tooLong(form.topic, MOST.topic) ? topic : homework).focus();
 			return !excess() && attach.isReady();

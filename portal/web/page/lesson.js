@@ -22,7 +22,7 @@ import {CORRECTION_REASON} from '../lib/words.js';
  */
 /** @typedef {ReturnType<typeof makeLessons>} Lessons */
 
-// Reasons that the journal knows. Others are words.
+// The reasons for a correction that have a code in the journal. Any other reason is free text.
 export const [SLIP, REASSESSED, CAME_LATER] = ['SLIP', 'REASSESSED', 'CAME_LATER'].map(code =>
 	CORRECTION_REASON[`CORRECTION_REASON_${code}`].name.replace(/./, c => c.toUpperCase())
 );
@@ -33,8 +33,8 @@ const REASON = {
 	[CAME_LATER]: 'CORRECTION_REASON_CAME_LATER'
 };
 /**
- * Says fact in place of the event ref, if there is one; without a fact, takes that event away. There is always a reason:
- * the journal wants one on a later day, on which an entry may arrive, and for what somebody else wrote.
+ * Returns an event that records `fact` in place of the event `ref`, if any. Without a fact, it voids that event. A reason is
+ * always given: the journal requires one on a later day, when an entry may arrive, and for another person's event.
  * @param {Api.EventRef | undefined} ref
  * @param {Api.NewEvent | '' | undefined} fact
  * @returns {Api.NewEvent}
@@ -49,7 +49,7 @@ export function instead(ref, fact, why = SLIP, subject = me.person) {
 
 /** @type {(keyof Fields)[]} */
 const FIELDS = ['topic', 'homework', 'dueDay', 'files', 'photos'];
-/** As an event names them. @param {Attachment[]} files */
+/** Returns the files in the form that an event has them. @param {Attachment[]} files */
 const attachments = files => files.map(({name, sha256, size}) => ({name, sha256, size: String(size ?? 0)}));
 /** @type {(a: Fields, b: Fields, key: keyof Fields) => boolean} */
 export const isEqual = (a, b, key) =>
@@ -60,7 +60,7 @@ const touched = form => FIELDS.filter(key => !isEqual(form, form.was, key));
 export const isTouched = form => touched(form).length > 0;
 /** Files as an event names them, with their bytes where this browser has kept them. @type {(named: Attachment[], kept?: Attachment[]) => Attachment[]} */
 export const withBytes = (named, kept) => named.map(file => kept?.find(k => k.sha256 === file.sha256) || file);
-/** Papers and older programs show only the text of a homework, so files alone get one. @param {Fields} fields */
+/** Printouts and older programs show only a homework's text, so files alone get a text. @param {Fields} fields */
 export const textOf = ({homework, files}) =>
 	homework.trim() || (!files.length ? '' : files.every(f => /\.jpg$/.test(f.name || '')) ? 'Задание на фото' : 'Задание в файле');
 /** @param {Fields} fields */
@@ -72,7 +72,7 @@ export const photoColumnOf = ({given, works = [], homework = []}) =>
 /** @type {(page: string, lesson: {day: number, slot: number}) => string} */
 export const draftKey = (page, lesson) => `lesson/${page}/${lesson.day}/${lesson.slot}`;
 /**
- * Stores the draft of a lesson, or removes it if it says nothing.
+ * Stores the draft of a lesson, or removes it if it is empty.
  * @param {{id: string, name: string}} page
  * @param {{day: number, slot: number}} lesson
  * @param {Partial<Fields>} fields only those that differ from the journal
@@ -106,7 +106,7 @@ export function makeLessons(page) {
 	for (const {key, value} of drafts.all(`lesson/${page.id}/`))
 		if (value.roll.length) page.pencil.set(key.split('/').slice(2).join('/'), new Map(value.roll));
 
-	/** What was refused of a lesson stands again where it was written. @type {(form: Form, lesson: Lesson) => void} */
+	/** Puts the refused values of a lesson back where they were typed. @type {(form: Form, lesson: Lesson) => void} */
 	function restore(form, {refused, attendanceTaken: isTaken, place}) {
 		for (const {lessonHeld, homeworkSet: set, attendanceTaken} of refused?.events || []) {
 			if (lessonHeld?.topic) form.topic = lessonHeld.topic;
@@ -130,7 +130,7 @@ export function makeLessons(page) {
 		// A draft that was written after a refusal is newer than what was refused.
 		return {...now, ...fields, files, was: now, same, refused: draft && lesson.refused};
 	}
-	/** The fields of a lesson. What nobody has touched follows the journal. @param {Lesson} lesson */
+	/** Returns a lesson's form. Fields that nobody has edited follow the journal. @param {Lesson} lesson */
 	function formOf(lesson) {
 		const {
 				text = '',
@@ -149,7 +149,7 @@ export function makeLessons(page) {
 		for (const key of FIELDS) if (isEqual(form, form.was, key)) Object.assign(form, {[key]: now[key]});
 		form.was = now;
 		if (lesson.refused && form.refused !== lesson.refused) restore(form, lesson);
-		// What was refused has been sent again.
+		// The refused entry has been sent again.
 		if (form.refused && !lesson.refused && !drafts.get(draftKey(page.id, lesson))) page.pencil.delete(lesson.place);
 		form.refused = lesson.refused;
 		forms.set(lesson.place, form);
@@ -197,18 +197,18 @@ export function makeLessons(page) {
 			files,
 			seen
 		});
-		// Until this entry is recorded a pupil may still hand in. So only then is it certain that the column is empty.
+		// Until this entry is recorded, a pupil may still hand in a work. Only then is it certain that the column is empty.
 		for (const {work, ref} of lesson.homework || [])
 			if (work && events.some(e => isSame(e.replaces || e.entryVoided?.ref, ref) && !e.homeworkSet?.work))
 				entry.done?.then(async () => (await import('./unused_column.js')).default(page, entry, work)).catch(() => {});
-		// Its topic has gone with it, and is no draft any more.
+		// The lesson's topic was sent with this entry, so it is no longer a draft.
 		const form = !lesson.isHeld && forms.get(lesson.place);
 		if (!form) return;
 		form.topic = form.was.topic = form.topic.trim();
 		keep(lesson);
 	}
 	/**
-	 * The roll call is one fact: a correction says it anew, and whole.
+	 * The roll call is one fact, so a correction repeats all of it.
 	 * @param {Lesson} lesson
 	 * @param {Iterable<[string, string]>} said pupils with «Н», «ОП» or nothing
 	 * @param {string} [why]
@@ -237,7 +237,7 @@ export function makeLessons(page) {
 		return work && !old ? [{workSet: {work, lesson, workKind: HOMEWORK, weight: 1, marks: 1}}, set] : [set];
 	}
 	/**
-	 * One press, one entry: topic, homework and roll call stand or fall together.
+	 * Saves topic, homework and roll call as one entry, so they are recorded or refused together.
 	 * @param {Lesson} lesson
 	 * @param {boolean} areAllThere the teacher has said so
 	 */

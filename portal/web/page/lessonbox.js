@@ -34,7 +34,7 @@ import {makeDue, stampOf, task} from './tasks.js';
 
 /** @type {Record<string, string>} */
 const SENT = {saving: 'записывается…', waiting: 'ждёт сети'};
-/** How far the entry is that has brought a fact; nothing once it is recorded. @param {Entry} [by] */
+/** Returns the state of the entry that sends a fact, or nothing once it is recorded. @param {Entry} [by] */
 export const sent = by => by && SENT[by.state];
 /** @type {(title: string, text: unknown) => unknown[]} */
 export const said = (title, text) => [h('dt', title), [text].flat().map(x => h('dd', x))];
@@ -55,7 +55,7 @@ export function rollText(book, codes) {
 const codesOf = (exceptions = []) => exceptions.map(a => [a.pupil, ATT[a.code]]);
 
 /**
- * How the roll call of a lesson stands.
+ * Returns the state of a lesson's roll call.
  * @param {import('./model.js').Page} page
  * @param {Lesson} lesson
  */
@@ -97,7 +97,7 @@ export function makeLessonBox(page, lessons, host) {
 		host.leave();
 		host.changed();
 	}
-	/** That all were there only the teacher says, so this asks. @param {boolean} [areAllThere] */
+	/** Only the teacher may say that all pupils were present, so this asks her. @param {boolean} [areAllThere] */
 	function save(areAllThere) {
 		const l = host.lesson();
 		if (open && !open.isReady()) return;
@@ -124,7 +124,7 @@ export function makeLessonBox(page, lessons, host) {
 		draw();
 	}
 
-	/** What was written stands in the fields again, or here: so it can be read, and copied. @type {(l: Lesson) => Node} */
+	/** The refused text is shown in the fields again, or here, so it can be read and copied. @type {(l: Lesson) => Node} */
 	function refusal(l) {
 		const refused = /** @type {Entry} */ (l.refused),
 			taken = refused.events.map(e => e.attendanceTaken).find(Boolean),
@@ -141,13 +141,13 @@ export function makeLessonBox(page, lessons, host) {
 	function lateness(l) {
 		const lack = !l.isHeld ? 'Урок не записан.' : !l.topic ? 'Тема не записана.' : !l.attendanceTaken && 'Переклички не было.',
 			limit = lessonLimit(l.day);
-		// The teacher owes nothing for the days of the former journal.
+		// The teacher need not record the days that were kept in the school's former journal.
 		return l.day < today() && l.day >= school.keptFrom && join([lack, isPast(limit) ? 'Срок прошёл.' : `Срок – ${until(limit)}.`], ' ');
 	}
 	/** Homework for some pupils. @param {Lesson} l @param {boolean} may */
 	function drawSome(l, may) {
 		const given = (l.homework || []).filter(x => x.text && x.pupils?.length),
-			// Below level 11 the queue makes no personal text of it.
+			// Below level 11 the queue does not send such homework as a personal text.
 			mayGive = may && me.level >= LEVEL_OF_SECOND_YEAR && !page.here.pupil,
 			now = stampOf(given, mayGive);
 		if (now === drawnSome) return;

@@ -35,14 +35,14 @@ function grantsFor(id) {
 }
 
 /**
- * Lessons of the timetable. The journal tells of 62 days at once.
+ * Reads the lessons of the timetable. The journal returns at most 62 days at once.
  * @param {Api.PageSummary} here
  * @param {Period | null} period
  * @param {boolean} isSubstitute
  * @returns {Promise<Api.PlannedLesson[][]>} those of this teacher on all pages, those of the page's own teacher, and the class's of today
  */
 async function readPlan(here, period, isSubstitute) {
-	// She plans works for the next period before the holidays, so its table has at least its first week.
+	// A teacher plans works for the next period before the holidays, so its table has at least its first week.
 	const firstWeekEnd = period && period.number > 1 ? addDays(period.firstDay, 6) : 0,
 		toDay = period && period.lastDay < today() ? period.lastDay : Math.max(addDays(today(), 21), firstWeekEnd),
 		read = (/** @type {string=} */ teacher) => timetable({teacher, fromDay: addDays(toDay, -61), toDay}),
@@ -102,16 +102,16 @@ export async function openPage(here, day, handedInWork) {
 	// Lessons that nobody has recorded yet are columns too.
 	/** @type {{day: number, slot: number, lesson?: string}[]} */
 	const planned = own.filter(isHere).map(l => ({...l, lesson: +l.lesson ? l.lesson : idOf(`${id}/${l.day}/${l.slot}`)}));
-	/** A lesson beside the timetable. @type {(day: number, slot: number) => void} */
+	/** Adds a lesson that is not in the timetable. @type {(day: number, slot: number) => void} */
 	const add = (at, slot) => {
 		if (!planned.some(l => l.day === at && l.slot === slot)) planned.push({day: at, slot, lesson: idOf(`${id}/${at}/${slot}`)});
 	};
 	for (const {key} of may ? drafts.all(`lesson/${id}/`) : []) add(+key.split('/')[2], +key.split('/')[3]);
 
-	// A period that is signed off is read, until somebody opens it again.
+	// A signed period is read-only until somebody reopens it.
 	/** @type {(of: Period | null) => Api.PeriodLock | undefined} */
 	const lockOf = of => control?.pages?.[0].locks?.find(l => l.period === of?.period);
-	/** Why the period is only read. The end of the year locks also one that nobody has signed. @param {Period | null} of */
+	/** Returns why the period is read-only. Closing the year locks unsigned periods too. @param {Period | null} of */
 	function locked(of) {
 		const lock = lockOf(of);
 		if (lock?.openToDay) return false;
@@ -123,7 +123,7 @@ export async function openPage(here, day, handedInWork) {
 		/** @type {Map<string, Map<string, string>>} */ pencil = new Map();
 	/** @param {number} on */
 	const isShown = on => !period || (period.firstDay <= on && on <= period.lastDay);
-	/** An order may come after a roll call was begun. The absence of a pupil who is away would make the journal refuse all of it. */
+	/** A school order may arrive after a roll call was begun. An absence of a pupil who is away would get all of it refused. */
 	function dropAway() {
 		for (const [place, roll] of pencil) {
 			const on = parseInt(place);
@@ -172,7 +172,7 @@ export async function openPage(here, day, handedInWork) {
 		async function again() {
 			if (isReading || isStopped) return;
 			isReading = true;
-			// If it fails, what was recorded stays drawn from the entry itself.
+			// If the read fails, the recorded facts are still drawn from the entry itself.
 			const isRead = await load().then(
 				() => true,
 				() => false
@@ -186,11 +186,11 @@ export async function openPage(here, day, handedInWork) {
 			const mine = entries(),
 				states = mine.map(e => e.id + e.state).join(),
 				refused = mine.filter(e => e.state === 'refused').length;
-			// The store also speaks of each letter of a draft.
+			// The store also calls this for each letter typed in a draft.
 			if (isStopped || states === seen) return;
 			seen = states;
 			changed();
-			// A refusal often means that somebody was faster.
+			// A refusal often means that somebody else wrote first, so the page is read again.
 			if (mine.some(e => e.state === 'recorded') || refused > refusals) again();
 			refusals = refused;
 		});
@@ -225,7 +225,7 @@ export async function openPage(here, day, handedInWork) {
 		timetable: own,
 		answer: () => answer,
 		lock: () => lockOf(period),
-		// Who only reads the page has not asked for its locks.
+		// For a user who only reads the page, the locks were not requested.
 		mayBeSigned: !control || !!control.pages?.[0].locks || (!!period && isClosed(period)),
 		/** @param {{day: number}} lesson @returns {number[]} */
 		nextDays: lesson => [...new Set(theirs.filter(l => isHere(l) && l.day > lesson.day).map(l => l.day))].slice(0, 5),

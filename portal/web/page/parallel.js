@@ -12,7 +12,7 @@ import {openPage} from './model.js';
 /** @typedef {Api.PlannedLesson & {dueDay?: number}} Parallel dueDay: the day of the next lesson on its page */
 
 /**
- * Of each other page of this teacher in the same subject and grade, the first lesson from this lesson's day on.
+ * Returns, for each other page of this teacher in the same subject and grade, the first lesson from this lesson's day on.
  * @param {import('./model.js').Page} page
  * @param {Lesson} lesson
  * @returns {Parallel[]}
@@ -33,7 +33,7 @@ export function parallelsOf(page, lesson) {
 	return others.filter(l => ofPage(l)[0] === l).map(l => ({...l, dueDay: ofPage(l).find(x => x.day > l.day)?.day}));
 }
 
-/** What a tick at this lesson will do. @param {Parallel} l @param {boolean} hasFiles */
+/** Describes what ticking this lesson will do. @param {Parallel} l @param {boolean} hasFiles */
 export function promiseOf(l, hasFiles) {
 	const at = `${l.day === today() ? 'сегодня' : shortDay(l.day)}${l.fromMinute ? ` в ${clock(l.fromMinute)}` : `, ${l.slot}-й урок`}`;
 	return `${hasFiles ? 'Задание и файлы станут' : 'Задание станет'} черновиком урока: ${join([at, l.dueDay && `к ${shortDay(l.dueDay)}`])}.`;

@@ -1,5 +1,5 @@
-// The journal page on a phone. It has three views: the pupils of one lesson, the form of that lesson, and the whole period.
-// The keys and the main button always stand at the bottom.
+// The journal page on a phone. It has three views: the pupils of one lesson, the form of that lesson, and the whole period. The
+// keys and the main button are always at the bottom.
 import {cellText, isFinal} from '../lib/book.js';
 import {today, WD, weekday} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
@@ -15,7 +15,7 @@ import {makeDue} from './tasks.js';
 /** @typedef {'pupils' | 'form' | 'period'} View */
 
 export const NARROW = matchMedia('(max-width: 640px)');
-// With the keyboard up so little is left that what is filled in folds away.
+// Below this height, as with the keyboard open, the parts that are filled in are folded away.
 const LOW = 520;
 /** @type {Record<string, string>} */
 const CAPTIONS = {[ABSENT]: 'нет на уроке', [LATE]: 'опоздание', [DEBT]: WORDS[DEBT]};
@@ -64,7 +64,7 @@ export function makePhone(page, grid, write, panel, offerOf) {
 		history.replaceState(null, '', keepYear(`#/page/${page.id}/${l.day}/${l.slot}`));
 		dock.closest('main')?.setAttribute('data-ready', location.hash);
 	}
-	/** The phone's own Back leaves the form, and not the page. @param {View} to */
+	/** The phone's Back button must leave the form, not the page. @param {View} to */
 	function turn(to) {
 		if (!NARROW.matches || to === view || !write.commit(() => turn(to))) return;
 		if (to === 'form') history.pushState('form', '');
@@ -76,7 +76,7 @@ export function makePhone(page, grid, write, panel, offerOf) {
 	}
 	const back = () => view === 'form' && history.state !== 'form' && show('pupils');
 
-	/** How far a lesson is that lacks nothing more; '' if it does. @param {Lesson} l */
+	/** Returns the state of a complete lesson, or '' if it still lacks something. @param {Lesson} l */
 	function stateOf(l) {
 		const hasHomework = l.given || !subjectOf(page.here.subject).homework || page.grade === 1;
 		if (!l.isHeld || !l.topic || !hasHomework || l.refused || drafts.get(draftKey(page.id, l))) return '';
@@ -104,7 +104,7 @@ export function makePhone(page, grid, write, panel, offerOf) {
 		// A pupil who may be told «Здесь» has nothing to erase, except a debt.
 		lastKeys[0].hidden = !!offer?.sayHere && !grid.at.draft && !cellText(grid.cell());
 		lastKeys[1].hidden = !offer?.sayHere;
-		// One press concerns also the pupils who are out of view.
+		// One press also affects the pupils who are out of view, so they are named here.
 		fill(named, offer ? offer.line() : roll?.isTaken && !done && rollText(grid.book(), roll.codes));
 		if (!l || !roll) return;
 		const when = `${WD[weekday(l.day)]} ${l.day % 100}${l.slot ? `, ${l.slot}-й урок` : ''}`,
@@ -164,7 +164,7 @@ export function makePhone(page, grid, write, panel, offerOf) {
 		body.toggleAttribute('data-picked', true);
 		grid.td().scrollIntoView({block: 'nearest', inline: 'nearest'});
 	};
-	// A moment later, so that the same touch does not press a key that has appeared under it.
+	// pick() runs a moment later, so that the same touch does not press a key that has appeared under it.
 	grid.el.addEventListener('mousedown', () => setTimeout(pick));
 	visualViewport?.addEventListener('resize', fit, {signal});
 	fit();

@@ -1,4 +1,4 @@
-// Beside the table: a work is announced, moved or cancelled. Its days show what else the class is to write.
+// The panel beside the table that announces, moves or cancels a work. Its days show the other tests of the class.
 import {call, timetable, whole} from '../lib/api.js';
 import {nameOf, workOf, WORKS} from '../lib/book.js';
 import {addDays, dayText, month, shortDay, today, WD, weekday} from '../lib/dates.js';
@@ -18,11 +18,11 @@ import {said, sent} from './lessonbox.js';
 
 const TEST = 'WORK_KIND_TEST',
 	DAYS_AT_ONCE = 62,
-	// So long before a period ends, she can plan for the next one.
+	// This many days before a period ends, the teacher can plan for the next one.
 	DAYS_BEFORE_END = 14;
 // Below this level the journal takes an announcement only as homework, whose text is the work's name.
 const hasEvent = () => me.level >= LEVEL_OF_SIGNATURES;
-/** Lighter works are shown, and warn of nothing. @param {Api.PlannedWork} work */
+/** Works of a lower weight are shown, but cause no warning. @param {Api.PlannedWork} work */
 const isTest = work => workOf(work.workKind)[1] >= workOf(TEST)[1];
 /** @param {Api.PlannedWork} work */
 const keyOf = work => `${work.day}/${work.workKind}`;
@@ -41,7 +41,7 @@ export function kindAndWeight(workKind, chosen) {
 }
 
 /**
- * Records the plan in place of the old work; without a plan, cancels that.
+ * Records the plan in place of the old work. Without a plan, cancels the old work.
  * @type {(page: Page, lessons: import('./lesson.js').Lessons, old?: Announced, plan?: Plan) => void}
  */
 function record(page, lessons, old, plan) {
@@ -54,7 +54,7 @@ function record(page, lessons, old, plan) {
 	const anew = hasEvent()
 		? {workPlanned: {page: page.id, ...plan}}
 		: {day: at?.day, homeworkSet: {lesson: at?.lesson, text: name, dueDay: plan?.dueDay}};
-	// The roll call has made it a column, which would stay empty.
+	// The roll call has created a column for the work, which would stay empty.
 	if (old?.column && plan?.dueDay !== old.day) {
 		const {lesson, work} = old.column,
 			removal = {day: lesson.day, ...instead(work.ref, '')};
@@ -75,7 +75,7 @@ function record(page, lessons, old, plan) {
 
 /** @type {(page: Page, period: Period) => boolean} */
 const isOther = (page, {period}) => period !== page.period?.period;
-/** The periods in which she can choose a day. @param {Page} page */
+/** Returns the periods in which the teacher can choose a day. @param {Page} page */
 function periodsToPlan(page) {
 	const all = page.period && hasEvent() ? periodsOf(page.grade) : [/** @type {Period} */ (page.period || school.year)],
 		coming = all.filter(period => period?.lastDay > today());
@@ -124,7 +124,7 @@ function makeForm(page, old, plan, host) {
 		const day = plan.dueDay,
 			isMove = !!old && day !== old.day,
 			isTaken = day !== old?.day && own.some(w => w.day === day && w.workKind === plan.workKind),
-			// While a free day is chosen, the clash of its present day says why she moves it.
+			// While a free day is chosen, the clash on the work's current day is shown as the reason for the move.
 			crowded = [day, old?.day || 0].find(d => on(d).some(isTest)) || 0,
 			clashes = [...new Set(on(crowded).filter(isTest).map(w => inSentence(w.subjectName)))],
 			to = day ? `на ${WD[weekday(day)]} ${dayText(day)}` : '';
@@ -197,7 +197,7 @@ export function makePlanning(page, lessons, grid) {
 	const el = h('div.planning'),
 		lesson = () => /** @type {Lesson} */ (grid.book().cols[grid.at.j].lesson),
 		draftKey = () => `plan/${page.id}/${lesson().place}`;
-	// At which lesson she has opened a form, and for which work. A new one has the key ''.
+	// The lesson and the work for which the teacher has opened a form. A new work has the key ''.
 	/** @type {{place: string, key: string} | null} */
 	let asked = null,
 		drawn = '';
@@ -207,7 +207,7 @@ export function makePlanning(page, lessons, grid) {
 		draw();
 		el.querySelector('select, input')?.focus();
 	}
-	/** It also opens a period that has not begun, whose tab is disabled. @param {number} day @param {string} text */
+	/** The link also opens a period that has not begun, whose tab is disabled. @param {number} day @param {string} text */
 	const link = (day, text) => h('p.do', h('a', {href: `#/page/${page.id}/${day}`}, text));
 	const forget = () => drafts.get(draftKey()) && drafts.remove(draftKey());
 	function close() {
@@ -238,7 +238,7 @@ export function makePlanning(page, lessons, grid) {
 	function draw() {
 		const l = lesson(),
 			may = (/** @type {Announced} */ w) => isOpen() && mayPlan(page, w.day),
-			// A work without a lesson is named at each lesson, until she has moved or cancelled it.
+			// A work without a lesson is shown at every lesson, until the teacher has moved or cancelled it.
 			works = grid.book().announced.filter(w => may(w) && !w.hasMarks && (w.day === l.day || w.isLost)),
 			first = l.day > today() && works.find(w => w.day === l.day),
 			key = asked && asked.place === l.place ? asked.key : drafts.get(draftKey())?.value.key,

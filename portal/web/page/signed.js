@@ -1,4 +1,4 @@
-// A page as it was signed, to be read only. Beside it stands what is different today.
+// A read-only view of a page as it was signed. The differences from today's page are shown beside it.
 import {call, whole} from '../lib/api.js';
 import {makeBook} from '../lib/book.js';
 import {dayOf, dayText, spanText, today, when} from '../lib/dates.js';
@@ -40,7 +40,7 @@ function changedPupils(signed, now, period) {
 	const names = new Map([...(signed.pupils || []), ...(now.pupils || [])].map(p => [p.person, p.name]));
 	return [...names].flatMap(([person, name]) => {
 		const [was, is] = [signed, now].map(page => pupilIn(page, person, period)),
-			// Of a pupil who is missing in one version, nothing else is worth saying.
+			// If a pupil is missing in one version, only that difference is shown.
 			topics = [was, is].some(x => x['На странице'] === 'нет') ? ['На странице'] : Object.keys(was),
 			lines = topics.filter(topic => was[topic] !== is[topic]).map(topic => `${topic}: ${was[topic]} → ${is[topic]}`);
 		return lines.length ? said(name, lines) : [];

@@ -9,7 +9,7 @@ import {withBytes} from './lesson.js';
 /** @import {Book, Homework, Lesson} from '../lib/book.js' */
 /** @typedef {import('./model.js').Page} Page */
 
-/** What a drawing of these facts depends on. An entry stands for its state, and marks are left out. @param {unknown[]} facts */
+/** Returns a key that changes when these facts need a redraw. An entry counts by its state, marks not at all. @param {unknown[]} facts */
 export const stampOf = (...facts) =>
 	JSON.stringify(facts, (key, value) =>
 		/^(by|rollBy|refused)$/.test(key) ? value?.state : key === 'marks' && Array.isArray(value) ? undefined : value

@@ -1,4 +1,4 @@
-// After «Сдать фото» was unticked, the column «д/з» goes too, unless it has a mark or somebody has handed in.
+// After «Сдать фото» is unticked, removes the column «д/з» too, unless it has a mark or a handed-in work.
 import {fresh} from '../lib/api.js';
 import * as store from '../lib/store.js';
 import {instead} from './lesson.js';
