@@ -1,4 +1,4 @@
-// The question about facts that contradict the journal: it shows both values, and she chooses.
+// The question about facts that contradict the journal: it shows both values, and the teacher chooses.
 import {dayText, when} from '../lib/dates.js';
 import * as store from '../lib/store.js';
 import {fill, h, initials, join} from '../lib/ui.js';
@@ -10,7 +10,7 @@ import {choose, recheck} from './resend.js';
 /** @import {Entry} from '../lib/store.js' */
 /** @typedef {{side: 'theirs' | 'mine' | 'both', text?: string}} Answer */
 
-/** What she has ticked, by the entry's id. The list is drawn anew whenever something is sent. @type {Map<string, Answer>} */
+/** The user's ticks, by entry id. The list is redrawn whenever something is sent. @type {Map<string, Answer>} */
 const answers = new Map();
 /** @type {Record<string, string>} */
 const NOUN = {
@@ -29,7 +29,7 @@ function stressed(text, other) {
 	const words = new Set(other.split(/[\s,.;]+/));
 	return text.split(/([\s,.;]+)/).map((word, i) => (i % 2 || words.has(word) ? word : h('b', word)));
 }
-/** What the button will do to it. @param {Entry} entry */
+/** Describes what the button will do to this entry. @param {Entry} entry */
 function deed(entry) {
 	const {kind, myText, theirText} = entry.conflict,
 		side = answers.get(entry.id)?.side;
@@ -108,7 +108,7 @@ function lessonForm(group) {
 	);
 }
 
-/** One form for each lesson. The journal's side may have changed since, so this also asks for it. */
+/** Makes one form for each lesson. The journal's value may have changed since, so it is also read again. */
 export function questions() {
 	for (const entry of conflicts()) recheck(entry);
 	return byLesson(conflicts()).map(lessonForm);

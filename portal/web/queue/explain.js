@@ -1,4 +1,4 @@
-// The journal's sentence for a refusal knows no names. This adds what a person needs in order to go on.
+// The journal's text for a refusal has no names. This module adds what a person needs in order to continue.
 import * as api from '../lib/api.js';
 import {subjectOf} from '../lib/me.js';
 

@@ -1,4 +1,4 @@
-// The facts of a page, as an event says them and as GetPage shows them: which two speak of the same, and what each says.
+// The facts of a page, in events and in GetPage: which two are about the same thing, and the text of each.
 import {nameOf} from '../lib/book.js';
 import {dayText} from '../lib/dates.js';
 import {ATT, markWord} from '../lib/marks.js';
@@ -28,12 +28,12 @@ const codesOf = ({exceptions = []}) => exceptions.map((/** @type {Json} */ a) =>
 const commentOf = fact => fact.textPart?.text ?? fact.text ?? '';
 /** @param {Json} homework @returns {Api.Attachment[]} */
 export const filesOf = homework => homework.attachments || [];
-/** What the form writes for a homework that has only files. @param {Json} homework */
+/** Returns a homework's text, or '' for the one that the form writes for files alone. @param {Json} homework */
 export const wordsOf = ({text = ''}) => (/^Задание (на фото|в файле)$/.test(text) ? '' : text);
 
-/** Empty: the homework is for all. @param {Json} homework @returns {string[]} */
+/** An empty list means that the homework is for all pupils. @param {Json} homework @returns {string[]} */
 export const pupilsOf = ({pupils = []}) => [...pupils].sort();
-/** Two tasks for a pupil do not contradict each other, unless she corrects one. @type {Kind['isRival']} */
+/** Two tasks for a pupil do not conflict, unless the event corrects one. @type {Kind['isRival']} */
 const isRivalForSome = (mine, theirs, entry, event) =>
 	event.replaces
 		? pupilsOf(theirs).some(pupil => mine.pupils.includes(pupil) || mine.text === theirs.text)
@@ -73,7 +73,7 @@ export const KINDS = {
 	},
 	workSet: {
 		standing: lesson => lesson.works,
-		// She has added it beside the works that she saw. Older releases did not note those, and columns for answers repeat.
+		// The teacher has added this work beside those she saw. Older releases did not note those, and answer columns repeat.
 		isRival: (mine, theirs, {works}) =>
 			mine.work === theirs.work ||
 			(mine.workKind === theirs.workKind &&
@@ -138,7 +138,7 @@ export function lessonIdOf(entry, queue) {
 	const {lesson, work} = entry.events.map(factOf).find(Boolean) || {};
 	return lesson || (work && queue.flatMap(e => e.events).find(e => e.workSet?.work === work)?.workSet?.lesson);
 }
-/** The bell of that lesson. Older releases did not note it. @type {(entry: Entry, queue: Entry[]) => number | undefined} */
+/** Returns the slot of the entry's lesson. Older releases did not note it. @type {(entry: Entry, queue: Entry[]) => number | undefined} */
 export function slotOf(entry, queue) {
 	const id = entry.slot ? undefined : lessonIdOf(entry, queue);
 	return id ? [entry, ...queue].flatMap(e => e.events).find(e => e.lessonHeld?.lesson === id)?.lessonHeld?.slot : entry.slot || undefined;

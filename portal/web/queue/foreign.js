@@ -1,4 +1,4 @@
-// What another session has left in the queue of a shared computer. Somebody who has seen the password may have put it there.
+// Entries that another session left in the queue of a shared computer. Somebody who saw the password may have put them there.
 import {call} from '../lib/api.js';
 import {dayText} from '../lib/dates.js';
 import {ATT, markWord} from '../lib/marks.js';
@@ -24,7 +24,7 @@ function nameOf(person) {
 	names.get(person)?.then(name => fill(el, name), () => names.delete(person));
 	return el;
 }
-/** The title is only a label, which he could write too. The rest is read from the request that would be sent. @param {import('../lib/store.js').Entry} entry */
+/** The title could be forged too, so the rest is read from the request that would be sent. @param {import('../lib/store.js').Entry} entry */
 function item(entry) {
 	const {draft, personal = []} = JSON.parse(entry.text),
 		{events} = draft;

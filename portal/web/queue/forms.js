@@ -1,11 +1,11 @@
-// A form goes on only when the journal has answered. Without a network that may take days, so it says that its entry waits.
+// A form continues only when the journal has answered. Offline that may take days, so the form says that its entry waits.
 import * as store from '../lib/store.js';
 import {h} from '../lib/ui.js';
 
 /** The forms that were sent, each with the entries that were there before. @type {Map<HTMLElement, {before: Set<unknown>, note: HTMLElement}>} */
 const sent = new Map();
 
-// Before the form itself hears of it, and makes its entry.
+// This listener runs before the form's own, which makes the entry.
 addEventListener(
 	'submit',
 	({target}) => {

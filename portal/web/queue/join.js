@@ -30,7 +30,7 @@ export const eventsOf = ({events, personal}) =>
 		const part = key.endsWith('Part') && personal[value - 1];
 		return part ? store.about(part.subject, part.text, part.basis) || store.nothingAbout(part.subject) : value;
 	});
-/** The journal wants a reason for a correction, and takes none without one. @type {(event: Json, ref?: Api.EventRef) => Json} */
+/** The journal requires a reason with a correction, and refuses a reason without one. @type {(event: Json, ref?: Api.EventRef) => Json} */
 export const replacing = (event, ref) =>
 	ref
 		? {...event, replaces: ref, correctionReason: event.correctionReason || 'CORRECTION_REASON_SLIP'}
@@ -50,11 +50,11 @@ function mergeRolls(mine, theirs, base) {
 	}
 	return {...mine, exceptions: [...their.values()]};
 }
-/** One fact that says all of both, if they do not contradict each other. @type {(scene: Scene, event: Json, theirs: Json) => Json | undefined} */
+/** Merges both facts into one, if they do not contradict each other. @type {(scene: Scene, event: Json, theirs: Json) => Json | undefined} */
 function merge({entry, page, histories}, event, theirs) {
 	const {lessonHeld: held, homeworkSet: set, attendanceTaken: roll, replaces} = event;
 	if (held) {
-		// The first mark of a lesson takes along the topic that the plan offers.
+		// The first mark of a lesson also records the topic that the plan offers.
 		const isOffered =
 			page.plan?.some(t => t.number === held.planNumber && t.topic === held.topic) &&
 			entry.events.some(e => e.markSet || e.workSet || e.commentAdded);
@@ -77,7 +77,7 @@ function standingAt({lesson, page}, ref) {
 		}
 	return undefined;
 }
-/** A voided work takes its marks along. So it stays while it has one that the entry does not name. @type {(scene: Scene, work: Json) => boolean | undefined} */
+/** Voiding a work voids its marks, so it stays while it has one that the entry does not name. @type {(scene: Scene, work: Json) => boolean | undefined} */
 const hasOtherMarks = ({entry, lesson}, {work}) =>
 	lesson.marks?.some(m => m.work === work && !entry.events.some(e => isSame(targetOf(e), m.ref)));
 /** @type {(scene: Scene, event: Json) => Step | undefined} */
@@ -90,7 +90,7 @@ function judgeVoid(scene, event) {
 	const found = last && standingAt(scene, last.ref);
 	return found && {outcome: 'conflict', event, ...found};
 }
-/** A column takes the photos of one homework. So hers cannot share it with a homework that stays beside hers. @type {(scene: Scene, work: string) => boolean} */
+/** A column takes the photos of one homework. So the entry's homework cannot share it with one that stays. @type {(scene: Scene, work: string) => boolean} */
 function isColumnTaken({entry, lesson}, work) {
 	const holder = lesson.homework?.find(x => x.work === work);
 	return !!holder && entry.events.some(e => e.homeworkSet?.work && !KINDS.homeworkSet.isRival(e.homeworkSet, holder, entry, e));
@@ -106,9 +106,9 @@ function judgeFact(scene, event, kind) {
 		theirs = same || rivals.find(fact => fact.dueDay === mine.dueDay) || rivals[0];
 	if (standing.some(fact => isSame(fact.ref, event.replaces))) return {outcome: 'new', event, kind};
 	if (same) return {outcome: 'equal', event, kind, theirs};
-	// She corrects what somebody has taken away.
+	// If the event is a correction, somebody has voided the fact that it corrects.
 	if (!theirs) return {outcome: event.replaces ? 'conflict' : 'new', event, kind};
-	// She has not seen that the other device wants photos, so her homework does not take that back.
+	// The teacher has not seen that the other device asked for photos, so her homework does not withdraw that request.
 	if (event.homeworkSet && theirs.work && !entry.works?.includes(theirs.work)) mine.work ||= theirs.work;
 	const both = isEqual(kind, mine, theirs, page) ? mine : merge(scene, event, theirs);
 	if (!both) return {outcome: 'conflict', event, kind, theirs};
@@ -122,7 +122,7 @@ function judge(scene, event) {
 		kind = kindOf(event);
 	if (!before) return kind ? judgeFact(scene, event, kind) : event.entryVoided && judgeVoid(scene, event);
 	if (!before.conflict) return undefined;
-	// She has changed her own side of an open conflict. So only her last word is asked about.
+	// The teacher has changed her own side of an open conflict, so the question shows only her last value.
 	const ref = targetOf(before.events[0]),
 		/** @type {Step | undefined} */
 		step = kind

@@ -1,5 +1,5 @@
-// Of a family's handed-in works, and of its answers to a question, the last one holds. So an entry that has waited would replace
-// a newer one of another person, and nobody would know.
+// Of a family's handed-in works, and of its answers to a question, only the last one counts. So an entry that has waited would
+// replace a newer one of another person, and nobody would know.
 import {RETURNED, WAITING} from '../diary/handed_in.js';
 import * as api from '../lib/api.js';
 import {addDays} from '../lib/dates.js';
@@ -74,7 +74,7 @@ export async function sendUnlessOvertaken(entry) {
 		asked = choiceMade && (await readAnswer(choiceMade).catch(store.passRefusal)),
 		work = !choiceMade && (await readWork(entry).catch(store.passRefusal)),
 		why = asked ? whyAnswerWaits(entry, asked) : work && work.ref.entryId !== entry.id && whyWorkWaits(entry, work);
-	// The same photos once more could only make the work late.
+	// Sending the same photos again could only make the work late.
 	if (why && work && work.state === WAITING && hashesOf(work.files) === hashesOf(entry.files)) await store.dismiss(entry);
 	if (!store.entries().includes(entry)) return undefined;
 	return why ? stop(entry, why) : api.send('JournalService/Append', entry.text);

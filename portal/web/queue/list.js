@@ -1,4 +1,4 @@
-// The list behind the status line: what was refused, what waits, and the drafts.
+// The list that the status line opens: refused entries, waiting entries, and drafts.
 import {link} from '../lib/api.js';
 import {now, until} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
@@ -83,7 +83,7 @@ const silentStore = () =>
 		' При сети новые записи уходят в журнал как обычно. Сохранённое раньше цело и вернётся, когда хранилище ответит.',
 		' Если это надолго, отправьте набранное, закройте браузер и откройте его снова.'
 	);
-/** All that is not recorded, for a dialog. */
+/** Returns the list of all that is not recorded, for a dialog. */
 export const details = () => h('div.unrecorded', silentStore(), foreignSection(), sections(), waits(), begun(), whereItIs());
 
 /** @param {() => void} readAnew */
@@ -93,7 +93,7 @@ export function explain(readAnew) {
 		el = dialog(title(), box, [[conflicts().length ? 'Решу позже' : 'Закрыть']]);
 	let drawn = '';
 	function draw() {
-		// Each attempt to send tells of a change, and a new drawing would forget what she has chosen in a conflict.
+		// Each attempt to send reports a change, and a redraw would lose the user's choice in a conflict.
 		const state = JSON.stringify([sentence(), count(), store.arrived.length, store.having('refused').map(e => e.id)]);
 		if (state === drawn) return;
 		drawn = state;

@@ -1,4 +1,4 @@
-// An answer to a handed-in work has no key, so the journal takes it whatever has become of the work while the entry waited.
+// An answer to a handed-in work has no key, so the journal accepts it even if the work changed while the entry waited.
 import {ACCEPTED, MARKED, RETURNED} from '../diary/handed_in.js';
 import {isSame} from '../lib/overlay.js';
 

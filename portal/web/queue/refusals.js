@@ -1,4 +1,4 @@
-// What the journal has refused, lesson by lesson. A lesson that came too late is sent again once its limit is extended.
+// Groups the refused entries by lesson. A lesson that came too late is sent again once its time limit is extended.
 import * as api from '../lib/api.js';
 import * as device from '../lib/device.js';
 import * as store from '../lib/store.js';
@@ -15,7 +15,7 @@ export const isOverdue = entry => LIMITS.includes(entry.rule || '');
 export const conflicts = () => store.having('refused').filter(e => e.conflict);
 export const refused = () => store.having('refused').filter(e => !e.conflict);
 
-/** An entry outside a lesson stands alone. @param {Entry[]} entries @returns {Entry[][]} */
+/** An entry outside a lesson forms a group of its own. @param {Entry[]} entries @returns {Entry[][]} */
 export function byLesson(entries) {
 	const queue = store.entries(),
 		/** @type {Map<unknown, Entry[]>} */ groups = new Map();
@@ -27,7 +27,7 @@ export function byLesson(entries) {
 	return [...groups.values()];
 }
 
-/** A teacher reads no extensions. But the journal says how it would judge an entry now, and records nothing then. @param {Entry} entry */
+/** A teacher cannot read extensions. But the journal can validate an entry without recording it. @param {Entry} entry */
 async function isInTime(entry) {
 	const request = JSON.parse(entry.text);
 	request.draft.entryId = nextId(entry.id);
@@ -57,7 +57,7 @@ api.onLink((/** @type {boolean} */ isBack) => {
 	if (isBack) askedMs = 0;
 	askAgain();
 });
-// They may be of the last time, or of before a sign-in.
+// Refused entries may be left from the last visit, or from before a sign-in.
 let had = false;
 store.watch(() => {
 	const has = !store.status.signedOut && refused().some(isOverdue);

@@ -1,4 +1,4 @@
-// What the status line and its list say of refused entries.
+// The texts about refused entries in the status line and its list.
 import {persons} from '../lib/api.js';
 import {dayText} from '../lib/dates.js';
 import {me} from '../lib/me.js';
@@ -20,7 +20,7 @@ document.head.append(h('link', {rel: 'stylesheet', href: new URL('../styles/queu
 
 /** @param {Entry} entry */
 export const isMark = entry => entry.events.some(e => e.markSet || e.finalMarkSet);
-/** Whether these entries stand or fall together. @param {Entry[]} group */
+/** Whether these entries form a lesson, and so succeed or fail together. @param {Entry[]} group */
 const isLesson = group =>
 	group.some(
 		entry => entry.page && entry.events.some(e => (e.lessonHeld && !e.replaces) || (isOverdue(entry) && !e.finalMarkSet && !entry.plans))
@@ -46,7 +46,7 @@ function refusedText(lessons, others) {
 		return `${agreeing(n, 'Не сдана', 'Не сданы', 'Не сдано')} ${many(n, 'работа', 'работы', 'работ')}`;
 	return `Не записано: ${n}`;
 }
-/** For the status line. */
+/** Summarizes the refused entries for the status line. */
 export function summary() {
 	const {lessons, others} = sorted(),
 		n = lessons.length + others.length,
@@ -71,7 +71,7 @@ export function contents(group) {
 		].filter(Boolean);
 	return capital(join([words.slice(0, -1).join(', '), words.at(-1)], ' и '));
 }
-/** It is gone for good, so this asks once more. @param {Entry[]} group */
+/** A dropped lesson cannot be recovered, so the button asks for confirmation. @param {Entry[]} group */
 function dropButton(group) {
 	const /** @type {HTMLElement} */ sure = button('Да, убрать урок', () => group.forEach(store.dismiss)),
 		ask = button('Убрать', () => {
@@ -80,12 +80,12 @@ function dropButton(group) {
 		});
 	return ask;
 }
-/** Who extends a limit: the deputies, or the head of a school that has none. @returns {Promise<(Api.Person & {isHead?: boolean})[]>} */
+/** Returns who can extend a limit: the deputies, or else the head. @returns {Promise<(Api.Person & {isHead?: boolean})[]>} */
 async function extenders() {
 	const deputies = await persons({role: 'ROLE_DEPUTY'});
 	return deputies.length ? deputies : (await persons({role: 'ROLE_HEAD'})).map(p => ({...p, isHead: true}));
 }
-/** Says whom to ask, and asks. @param {Entry[]} group @param {string} title */
+/** Says whom to ask for an extension of the time limit, and offers to ask. @param {Entry[]} group @param {string} title */
 function extension(group, title) {
 	const isSubstitute = group[0].role === 'ROLE_SUBSTITUTE',
 		role = WRITERS.find(r => me.roles.includes(r)),
@@ -122,7 +122,7 @@ const linkTo = (href, text) => href && me.roles.length > 0 && !isOpen(href) && h
 function lessonItem(group) {
 	const [first] = group,
 		title = `${first.what.split(':')[0]}, ${first.role === 'ROLE_SUBSTITUTE' ? 'замена ' : ''}${dayText(first.events[0].day)}`,
-		// The others say only that the lesson is missing.
+		// The refusals of the other entries say only that the lesson is missing.
 		why = [h('p', first.why), h('p', 'Всё набранное цело на этом устройстве. Если причина непонятна, спросите завуча.')],
 		typed = group.flatMap(entry => [isMark(entry) && entry.what.replace(/^[^:]*: /, ''), ...store.textsIn(entry)]);
 	return h(
@@ -142,7 +142,7 @@ const entryItem = entry =>
 		h('span.do', linkTo(entry.href, 'Открыть'), small('Убрать', () => store.dismiss(entry)))
 	);
 
-/** The conflicts, and what was refused. */
+/** Makes the sections for conflicts and for refused entries. */
 export function sections() {
 	const {lessons, others} = sorted(),
 		// A right can come back, and a page can be unlocked.

@@ -13,11 +13,11 @@ import {whyOvertaken} from './overtaken.js';
 /** @typedef {import('./facts.js').Json} Json */
 /** @typedef {NonNullable<ReturnType<typeof compare>>} Plan */
 
-// Somebody else has written there.
+// These refusals mean that somebody else has written in the same place.
 const CLASHES = ['RULE_STANDS_ALREADY', 'RULE_STALE'];
 // The entry builds on another one that was refused, or its id was used up by sendUnlessDouble() or by another tab.
 const FOLLOWS = ['RULE_LESSON_UNKNOWN', 'RULE_WORK_UNKNOWN', 'RULE_EVENT_UNKNOWN', 'RULE_ENTRY_ID_TAKEN'];
-// How often a page is read again that does not show yet what the entry has clashed with.
+// How many times a page is read again while it does not yet show the fact that the entry has clashed with.
 const READS_MAX = 3;
 // Each refusal stays in the log. So an entry is not renewed for ever if page and rules disagree.
 const JOINS_MAX = 20;
@@ -25,7 +25,7 @@ const JOINS_MAX = 20;
 const reads = new WeakMap();
 
 /**
- * New ids follow from the old one: two tabs that cannot tell each other still record the same once.
+ * A new id is derived from the old one, so two tabs that cannot communicate still record the entry only once.
  * @param {string} id
  * @param {number} part which of the entries that this one becomes
  */
@@ -92,7 +92,7 @@ function renameInOthers(old, ids, refs) {
 	for (const entry of queue.filter(e => e !== old && e.page === old.page && e.state !== 'recorded')) {
 		const events = JSON.parse(JSON.stringify(entry.events), rename),
 			works = entry.works?.map((/** @type {string} */ id) => ids.get(id) || id),
-			// A roll call that was merged never stands in the journal as she knew it.
+			// A merged roll call is never in the journal in the form that its author knew.
 			named = events.find((/** @type {Json} */ e) => e.attendanceTaken && e.replaces?.entryId === old.id)?.replaces,
 			base = named ? old.events[named.event - 1].attendanceTaken : entry.base;
 		if (JSON.stringify([events, works, base]) !== JSON.stringify([entry.events, entry.works, entry.base]))
@@ -104,7 +104,7 @@ function renameInOthers(old, ids, refs) {
 function carryOut(entry, {steps, lesson, ids}, page) {
 	/** @type {Map<string, Api.EventRef>} */
 	const refs = new Map(),
-		// A substitute may not correct another teacher. Such a refusal must not take her other facts along.
+		// A substitute may not correct another teacher. Such a refusal must not also reject her other facts.
 		parts = [/new/, /merged|apart/].map(outcomes => steps.filter(step => outcomes.test(step.outcome))),
 		news = parts.flatMap((part, k) => (part.length ? successor(entry, part.map(step => step.event), k) : []));
 	for (const [i, step] of steps.entries()) {
@@ -162,7 +162,7 @@ const later = () => new api.Failure({rule: undefined}, true);
 export async function rejoin(entry, refusal) {
 	const {rule} = refusal,
 		isAway = rule === 'RULE_PUPIL_NOT_ON_PAGE',
-		// A pupil who has left meanwhile must not cost the others the lesson that begins with his mark.
+		// A pupil who has left meanwhile must not cause the refusal of the whole lesson that begins with his mark.
 		isToSplit = isAway && entry.events.some(namesPupils) && !entry.events.every(namesPupils);
 	// sendUnlessOvertaken() has used the id up, but its answer was lost, and now nothing is in the entry's way.
 	const isUsedUp = entry.replaced && rule === 'RULE_ENTRY_ID_TAKEN';
@@ -172,7 +172,7 @@ export async function rejoin(entry, refusal) {
 	}
 	if (!entry.page && !entry.isAgain) return;
 	if (!entry.isAgain && !isToSplit && ![...CLASHES, ...FOLLOWS].includes(rule)) return;
-	// Entries are written by the school's feature level, which a start is still reading.
+	// The form of an entry depends on the school's feature level, which the app is still reading at its start.
 	if (!me.person) throw later();
 	const read = await readFor(entry),
 		plan = read && compare(entry, read.page, read.histories);
@@ -182,7 +182,7 @@ export async function rejoin(entry, refusal) {
 		refusal.message = overtaken;
 		return;
 	}
-	// A verdict of long ago may have missed what the page has now.
+	// An old verdict may not reflect what the page has now.
 	const mayPass = plan && (!changesNothing(plan) || FOLLOWS.includes(rule)) && (entry.joins || 0) < JOINS_MAX;
 	if (isToSplit) for (const step of plan?.steps || []) if (step.outcome === 'new' && namesPupils(step.event)) step.outcome = 'apart';
 	if (read && plan && (mayPass || isToSplit || entry.isAgain)) await carryOut(entry, plan, read.page);
@@ -220,7 +220,7 @@ export function resend(entries) {
 	return store.replace(entries, entries);
 }
 
-/** Asks anew if the journal's side of a conflict has changed. @param {Entry} entry @returns {Promise<boolean>} whether it still stands */
+/** Updates the question if the journal's side of a conflict has changed. @param {Entry} entry @returns {Promise<boolean>} whether it still stands */
 export async function recheck(entry) {
 	const read = await readFor(entry).catch(() => undefined),
 		plan = read && compare(entry, read.page, read.histories);
@@ -233,7 +233,7 @@ export async function recheck(entry) {
 	return false;
 }
 /**
- * Sends her side of a conflict, as a correction of the value that she has seen. If that has changed since, it is refused.
+ * Sends the user's side of a conflict, as a correction of the value she saw. It is refused if that value has changed since.
  * @param {Entry} entry
  * @param {string} [text] of a homework that joins both sides
  */
