@@ -1,4 +1,4 @@
-// «Проверить распечатку»: shows the paper that a QR code names, and compares its checkpoint with the journal.
+// «Проверить распечатку»: shows the printout that a QR code names, and compares its checkpoint with the journal.
 import {button, column, field, fill, h} from '../lib/ui.js';
 import {send} from '../lib/api.js';
 import {alert, attempt} from '../lib/form.js';
@@ -82,7 +82,7 @@ export default async function check(root) {
 
 	async function ask() {
 		fill(said);
-		// Of a long letter only the part from the paper's name or the checkpoint on is sent.
+		// Of a long text, only the part that begins at the printout's name or the checkpoint is sent.
 		const begin = Math.max(0, text.value.search(/paper=|zhurnal\//)),
 			{word, paper} = await send('genuine/printout', {text: text.value.slice(begin, begin + PASTED_MAX)});
 		if (paper?.state === 'shown') fill(said, redrawn(paper, word === 'same'));

@@ -26,7 +26,7 @@ const HOW_TO_HAND_OUT =
 	'Разрежьте листы на полоски, загните код внутрь и скрепите. Полоски уже лежат по классам и детям. Листки «Лично в руки» с детьми не передавайте.';
 const [SCHOOL, STAFF] = ['school', ''];
 
-// The frame is a part of each first page, so it does not list this sheet.
+// The frame is loaded with every first page, so it does not list this style sheet.
 const styled = new Promise(done => {
 	document.head.append(h('link', {rel: 'stylesheet', href: new URL('../styles/codes.css', import.meta.url), onload: done, onerror: done}));
 });
@@ -49,7 +49,7 @@ async function readPeople(ids) {
 /** @param {People} people @param {string} group a class, SCHOOL or STAFF */
 const chosenOf = ({all, named}, group) => named || (group === SCHOOL ? all : group === STAFF ? all.filter(isOfStaff) : peopleOfClass(all, group));
 
-/** A new school and the department have only a staff. @param {() => void} onChange @returns {HTMLSelectElement} */
+/** A new school and the department have staff, but no classes. @param {() => void} onChange @returns {HTMLSelectElement} */
 function groupChooser(onChange) {
 	const classes = school.classes.map(c => [c.classId, `${c.name}, ученики и родители`]),
 		wider = classes.length ? [[SCHOOL, 'Вся школа']] : [];
@@ -64,7 +64,7 @@ function servedMeanwhile(ticked, now) {
 }
 
 /**
- * Asks whether the codes of an earlier visit were printed. Only she knows, and a guess would cancel slips or skip families.
+ * Asks whether the codes of an earlier visit were printed. Only the user knows, and a guess would cancel slips or skip families.
  * @param {Api.Person[]} some
  * @param {(lost: Api.Person[]) => void} then
  */
@@ -146,7 +146,7 @@ async function runBatch(batch, how) {
 		const said = left
 				? `Готово ${made.length} из ${batch.size}. Готовые коды не пропадут, пока открыта эта страница.`
 				: `Готово: ${slipCount(made.length)}. Листки есть, пока открыта эта страница.`,
-			// She cannot dismiss codes that she has neither printed nor seen.
+			// The user cannot dismiss codes that she has neither printed nor seen.
 			mayFinish = isPrinted || !slips.hidden || !made.length;
 		fill(
 			box,

@@ -25,7 +25,7 @@ const protectionOffer = () =>
 
 /** @param {HTMLElement} root */
 export default async function control(root) {
-	// All parts ask at once. The screen waits only for the first two, because a report may have to wait for its tables.
+	// All parts send their requests at once. The screen waits only for the first two, because a report may wait for its tables.
 	const away = readAway(),
 		pages = call('GetControl').then(answer => answer.pages || []),
 		reports = tasks.readReports(),

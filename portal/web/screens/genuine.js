@@ -43,14 +43,14 @@ const troubles = ({failure, lasting}) => [
 	!lasting && h('p.dim.hint', 'Сервер школы помнит свои сверки только до перезапуска. Администратор может это исправить.')
 ];
 
-/** Only on paper: the signed texts, which an auditor can verify without this portal. @param {Report} report */
+/** Shown only in print: the signed texts, which an auditor can verify without this portal. @param {Report} report */
 function evidence(report) {
 	const notes = [
 			report.checkpoint,
 			...report.witnesses.flatMap(w => [w.key, w.cosigned]),
 			...report.cases.map(one => one.note)
 		],
-		// Typography would change their spaces.
+		// The texts are plain text nodes, because the typography of h() would change their spaces.
 		exact = (/** @type {string | undefined} */ text) => h('pre', document.createTextNode(text ?? ''));
 	return h(
 		'section.evidence',
@@ -65,7 +65,7 @@ export default async function genuine(root) {
 	const isHead = me.roles.includes('ROLE_HEAD'),
 		leaving = new AbortController(),
 		[stamp, top, beside, below] = [h('p.stamp'), h('div.stack'), h('div'), h('div.stack')];
-	// Of several portals: an outcome goes only to those whose alarms the head has seen.
+	// With several portals, an outcome is sent only to those whose alarms the head has seen.
 	let /** @type {string[]} */ heard = [],
 		/** @type {string[]} */ unheard = [];
 

@@ -42,9 +42,9 @@ import {actForm, checkDay, recordAll} from '../teaching/recording.js';
  * @typedef {import('../teaching/facts.js').Group} Group
  */
 
-/** In place of a group: the pupil learns none of the division's subjects. */
+/** Used in place of a group when the pupil learns none of the division's subjects. */
 const NONE = 'none';
-/** In place of an id: only the form for a new club is shown. */
+/** Used in place of an id to show only the form for a new club. */
 const CLUB = 'club';
 /** @param {Part} part @param {Member} member @returns {string} a group, NONE, or '' if the pupil needs one or is in a wrong one */
 function recordedChoice(part, member) {
@@ -162,7 +162,7 @@ export default async function groups(root, id = '') {
 		if (!units.flat().length) throw Error('Состав уже действует с этого дня или с зачисления учеников.');
 		return units;
 	}
-	/** Of all classes of the division. @param {Part} part @param {number} from */
+	/** Makes the events for all classes of the division. @param {Part} part @param {number} from */
 	function divisionEvents(part, from) {
 		const typed = checkDay(year, from) === usualDay(part) ? 0 : from,
 			units = siblingsOf(part).flatMap(p => memberEvents(p, typed));
@@ -172,7 +172,7 @@ export default async function groups(root, id = '') {
 		if (from < begun && begun < Infinity) return redate(part, from);
 		throw Error('Состав групп не изменился.');
 	}
-	/** Gives those without a group to the smallest groups, by the alphabet. @param {Part} shownPart */
+	/** Assigns the pupils without a group to the smallest groups, in alphabetical order. @param {Part} shownPart */
 	function divideEvenly(shownPart) {
 		for (const part of siblingsOf(shownPart).filter(p => isForAll(year, p))) {
 			const members = listOf(part),

@@ -1,4 +1,4 @@
-// The family's first screen: the day, what waits, what is new, and the tasks. Without a child in its address it is about all.
+// The family's first screen: the day, what waits, news, and tasks. Without a child in its address it shows all children.
 import {BACKGROUND, watch, whole} from '../lib/api.js';
 import {addDays, moment, monday, now, today, when} from '../lib/dates.js';
 import {childIds, children, choose, dot, lastSeen, noteVisit, visitOf} from '../lib/family.js';
@@ -26,7 +26,7 @@ import {retakesOf} from '../year/later.js';
  * @typedef {import('../diary/kids.js').Child} Child
  */
 
-// A test is checked within ten days, and its marks stand at the day on which it was written.
+// A test is checked within ten days, and its marks are shown at the day on which it was written.
 const WEEKS_BACK = [-14, -7],
 	NEWS_SHOWN = 3,
 	// The kinds of a lesson, its roll call, homework, works, marks and handing in. They change no message and no report of an absence.
@@ -41,7 +41,7 @@ const WEEKS_BACK = [-14, -7],
 async function weeksAround(pupil, {read, more} = {}) {
 	const first = monday(today()),
 		usual = [...WEEKS_BACK, 0, 7].map(days => addDays(first, days)),
-		// Only the answer says when the pupil's lessons go on. A guess saves waiting for it.
+		// Only the answer says when the pupil's lessons resume. A guess avoids waiting for it.
 		guess = monday(nextSchoolDay(addDays(today(), 1))),
 		mondays = guess > addDays(first, 7) ? [...usual, guess] : usual,
 		all = await (read ? Promise.all(usual.map(day => readWeek(pupil, day, read))) : readWeeks(pupil, mondays, first, more)),
@@ -120,7 +120,7 @@ export default async function home(root, id, part, which) {
 	/** @type {import('../lib/reported.js').Report[][]} */
 	const reports = pupils.map(() => []);
 	let isLeft = false;
-	// The lessons do not wait for these, and without an answer they stay as they are.
+	// The lessons do not wait for the reports. Without an answer the reports stay as they are.
 	const reportLoaders = pupils.map((pupil, i) =>
 		inTurn(async more => {
 			if (isLeft) return;
@@ -228,7 +228,7 @@ export default async function home(root, id, part, which) {
 		for (const loadReports of reportLoaders) loadReports(more);
 		loadMessages(more);
 	}
-	// An installed app stays open for days.
+	// An installed app stays open for days, so the screen is refreshed when the user returns.
 	const onReturn = () =>
 		document.hidden || (pupils.every((pupil, i) => visitOf(pupil).began === visits[i].began) ? load() : dispatchEvent(new HashChangeEvent('hashchange')));
 

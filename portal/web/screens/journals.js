@@ -87,7 +87,7 @@ export default async function journals(root, asked, view = 'pages', pageId = '')
 			rest = isProgramme
 				? !own.length && h('p.card.dim', 'Нажмите на клетку, чтобы увидеть часы страницы и каких уроков не было.')
 				: several.length > 0 && [severalPanel(several, place.classId, screen), whole];
-		// The buttons of the page before must not stay under the name of this one.
+		// The buttons of the previous page must not stay under the name of this one.
 		fill(
 			panel,
 			own.map(p => pageCard(p)),
@@ -102,12 +102,12 @@ export default async function journals(root, asked, view = 'pages', pageId = '')
 	}
 	/** @param {import('../journals/table.js').Place} chosen */
 	async function chooseByHand(chosen) {
-		// Back from a page returns to its cell.
+		// The address names the page, so that Back from the page returns to its cell.
 		const [first] = chosen.subject ? pagesAt(shown(), chosen) : [];
 		history.replaceState(null, '', keepYear(`#/journals/${id}/${view}/${first?.page || ''}`));
 		root.dataset.ready = location.hash;
 		await choose(chosen);
-		// On a narrow screen the panel stands below the table.
+		// On a narrow screen the panel is below the table.
 		if (matchMedia('(max-width: 1180px) and (pointer: coarse)').matches) panel.scrollIntoView({block: 'nearest'});
 	}
 	function draw() {

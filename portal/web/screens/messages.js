@@ -77,7 +77,7 @@ function formBelow(el, answers, redraw) {
 		form = undefined;
 		redraw();
 	}
-	/** Gives the draft of a closed conversation, to stand among its letters. @param {string} key @param {Thread} [thread] @param {Message} [answered] */
+	/** Returns the draft of a closed conversation, to be shown among its messages. @param {string} key @param {Thread} [thread] @param {Message} [answered] */
 	function draw(key, thread, answered) {
 		const audience = thread && audienceOf(thread, family, answered),
 			begun = begunIn(key);
@@ -240,7 +240,7 @@ export default async function messages(root, ...path) {
 		if (isLeft) return;
 		draw();
 		await lookForUnread(more);
-		// Each family that opens an announcement is a change for its author, and a school has hundreds.
+		// The pause limits reloads: each family that opens an announcement is a change for its author, and there are hundreds.
 		if (more) await new Promise(done => setTimeout(done, REST_MS));
 	});
 	/** @param {object} [more] headers */
@@ -248,14 +248,14 @@ export default async function messages(root, ...path) {
 		hasChanged = true;
 		load(more);
 	}
-	// The queue also tells of each key that is pressed in a draft.
+	// The queue also calls this for each key that is pressed in a draft.
 	function followQueue() {
 		const before = queue;
 		queue = JSON.stringify(store.entries().map(e => [e.id, e.state]));
 		if (queue === before) return;
 		draw();
 		const isNew = store.having('recorded').some(e => +e.index > +answer.index && !e.events[0].messageRead),
-			// Not everybody is told that a link has closed.
+			// Not everybody is told that a guardian's link has closed.
 			isClosed = store.having('refused').some(e => e.rule === CLOSED),
 			// A family is not told when another one takes a place.
 			isOutdated = store.having('refused').some(e => e.events[0].choiceMade);
@@ -282,7 +282,7 @@ export default async function messages(root, ...path) {
 	const stops = [store.watch(followQueue), watch({afterIndex: answer.index}, followJournal)];
 	document.addEventListener('visibilitychange', followVisibility);
 	nav.scrollTop = visit.top;
-	// Whoever only opens a thread wants to read, and a phone's keyboard would cover it.
+	// A user who only opens a thread wants to read, and a phone's keyboard would cover it.
 	/** @type {HTMLElement | null | undefined} */ (pane?.el.querySelector(path[0] === 'open' ? '[role=region]' : 'select:invalid, textarea'))?.focus();
 	pane?.el.addEventListener('focusin', e => e.target instanceof HTMLTextAreaElement && askAgain());
 	return () => {

@@ -55,7 +55,7 @@ function drawClass(box, classId, answer, redraw) {
 
 /** @type {(root: HTMLElement, what?: string, id?: string) => Promise<void>} */
 export default async function overall(root, what = 'class', id = '') {
-	// The exams may be younger than the sign-in.
+	// The exams may have been added since the sign-in.
 	await refresh();
 	const page = Number(what) ? what : '',
 		classId = id || ownClasses()[0]?.classId,

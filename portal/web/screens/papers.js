@@ -1,4 +1,4 @@
-// «Табели и справки»: the papers of a class's year, and what a pupil takes to the next school.
+// «Табели и справки»: the printouts of a class's year, and those that a pupil takes to the next school.
 import {chooser, empty, go, h} from '../lib/ui.js';
 import {dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
@@ -16,7 +16,7 @@ export default async function papers(root, id) {
 	if (!period)
 		return root.append(empty('Табелей пока нет', 'Сначала завуч записывает классы и учебные периоды в разделе «Школа».'));
 	const {pupils = []} = await call('GetClass', {classId, period}),
-		// Their own pages are closed to the former class teacher.
+		// The personal pages of these pupils are closed to the former class teacher.
 		isOver = school.year.lastDay < today(),
 		gone = pupils.filter(p => (isOver && !isOffice) || (p.toDay && p.toDay < today()));
 	const links = [

@@ -25,7 +25,7 @@ import {
 const withoutClass = () => persons({notEnrolled: true, withFamily: true, ...ofDay()});
 /** A new person is listed with the staff until he gets a role or a class. @param {boolean} hadPost */
 const staff = async hadPost => (await persons({staff: true, ...ofDay()})).filter(p => !!p.hadPost === hadPost);
-/** Who comes later, who was left in a class of last year, and new persons. */
+/** Lists pupils who enrol later, pupils left in a class of last year, and new persons. */
 async function unplaced() {
 	const [outside, pupils, newcomers] = await Promise.all([
 		withoutClass(),
@@ -76,7 +76,7 @@ async function plainList(key) {
 	];
 }
 
-/** The parent to ring: one with a telephone, and none whose diary is closed if there is another. @param {Api.Person} pupil */
+/** Returns the parent to call. One with an open diary is preferred, then one with a telephone. @param {Api.Person} pupil */
 const firstParent = ({guardians = []}) =>
 	[...guardians].sort((a, b) => +!!a.restricted - +!!b.restricted || +!a.phone - +!b.phone)[0];
 
@@ -108,7 +108,7 @@ async function classList(klass, {put, reread}) {
 		ticks = pupils.map(p => h('input', {type: 'checkbox', 'aria-label': fullName(p), onchange: showTicked})),
 		ticked = () => pupils.filter((p, i) => ticks[i].checked),
 		everyone = h('input', {type: 'checkbox', 'aria-label': 'Весь класс', onchange: () => tickAll(everyone.checked)});
-	// On a narrow screen the form stands below the whole class.
+	// On a narrow screen the form is below the whole class.
 	const jump = button('', () => document.querySelector('.by-class > aside')?.scrollIntoView(), 'button.go.to-form');
 	/** @type {Promise<import('../people/ticked.js').Part> | undefined} */
 	let panel;
@@ -189,7 +189,7 @@ export default async function people(root, list = 'class', id = '') {
 			side,
 			kids.length ? kids : shownClass() && h('p.dim', 'Отметьте учеников, чтобы перевести или отчислить сразу нескольких.')
 		);
-		// A tick keeps the focus, because the next one follows.
+		// A checkbox keeps the focus, because the user will tick the next one.
 		if (kids.length && !side.querySelector('.tabs')) side.querySelector('input')?.focus();
 	}
 	async function draw() {
@@ -224,7 +224,7 @@ export default async function people(root, list = 'class', id = '') {
 		button('Новый человек', create)
 	);
 	desk(root, [h('h1', 'Люди'), end], notice, box);
-	// This is the secretary's first screen, and then the school has just come with the session.
+	// On the secretary's first screen, the school's data has just arrived with the session.
 	const isFirstScreen = me.role === 'ROLE_SECRETARY' && shownIn !== me.session;
 	shownIn = me.session;
 	if (isFirstScreen) return;

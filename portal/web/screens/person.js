@@ -84,7 +84,7 @@ function papersSection(pupil, {grade, period}) {
 	return period && h('section', caption('Напечатать'), pupilPapers(pupil, (wholeYearOf(grade) || period).period, week));
 }
 
-/** Beside marks the actions are rare, and wait in a menu. @param {Shown} shown */
+/** Where marks are shown, actions are rarely needed, so they are in a menu. @param {Shown} shown */
 function body(shown) {
 	const {p, marks, facts, reread} = shown,
 		first = [

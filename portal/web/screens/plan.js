@@ -52,7 +52,7 @@ function stepper(text, labels, days, turn) {
 function titleOf(editor, {kind, day, classId}, choosers, wall) {
 	const kinds = [['school', 'Школа'], ...Object.entries(KINDS).map(([name, {label}]) => [name, label])],
 		open = (/** @type {string} */ name) => go('plan', name, ...(name === 'school' ? [] : ['-']), day),
-		// An absence that begins on another day is settled there.
+		// An absence that begins on another day is handled on that day's screen.
 		recorded = (/** @type {number} */ from) => {
 			const first = intoYear(workingDay(Math.max(from, yearDay())));
 			return kind === 'school' && first === day ? editor.done() : go('plan', 'school', first);

@@ -18,12 +18,12 @@ import {caseCard, readAct} from '../requests/steps.js';
  * @typedef {import('../requests/lists.js').Redraw} Redraw
  */
 
-// An act stays here for the time that the law gives to the erasure, so that the head finds it for print.
+// An erasure record is listed for the time that the law allows for the erasure, so that the head can print it.
 const ACT_DAYS = 30;
 
 /**
- * Adds the older acts that are still not complete. An act is complete only if all earlier ones are, so the first complete one
- * ends the search.
+ * Adds the older erasure records that are still not complete. A record is complete only if all earlier ones are, so the first
+ * complete one ends the search.
  * @param {HTMLElement} cards @param {Case[]} old @param {Redraw} redraw
  */
 async function addUnfinished(cards, old, redraw) {

@@ -56,7 +56,7 @@ export default async function results(root, asked, by = 'classes', classId = '')
 		title = [h('h1', 'Успеваемость'), chooser('Период', options, period.period, (id = '') => go('results', id, by))];
 	if (!total) return desk(root, [...title, h('div.end', reports)], h('p', 'В этом периоде нет классов с отметками.'));
 
-	// The table does not wait for the names. The form does, because it has them.
+	// The table does not wait for the names of failing pupils. The printed form does, because it lists them.
 	const printing = h('button', {disabled: true, onclick: () => print()}, 'Печать'),
 		names = lateSection('Неуспевающие', async () => {
 			const named = await rowsOf('results_pupils', args);

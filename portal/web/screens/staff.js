@@ -29,7 +29,7 @@ function personRow(p, work, then) {
 	return h('li', name, h('span', join([work, p.dismissal && dismissalText(p)], '. ')), h('span.do', acts), place);
 }
 
-/** What is to be decided in one year. @param {string} label of the year @param {import('../staff/vacancies.js').Office} office */
+/** Makes the sections with the open decisions of one year. @param {string} label of the year @param {import('../staff/vacancies.js').Office} office */
 function postSections(label, office) {
 	const vacant = vacancies(office.posts, office.away),
 		doubled = surplus(office.posts, office.away),
@@ -45,7 +45,7 @@ export default async function staffScreen(root) {
 	const {year} = school,
 		list = h('div.staff');
 	async function draw() {
-		// Whoever leaves in June also leaves the pages of the next year.
+		// A teacher who leaves in June also leaves the pages of the next year.
 		const years = school.years.filter(y => y.firstDay >= year.firstDay),
 			[all, away, ...read] = await Promise.all([staff(shownDay()), allAbsences(), ...years.map(y => readPosts(y.year))]),
 			idle = year ? withoutPages(read[0], all, away) : [],

@@ -21,7 +21,7 @@ import {ENOUGH, nextGoal} from '../diary/trend.js';
  */
 
 const OF_FIVES = ['', 'одной пятёрки', 'двух пятёрок', 'трёх пятёрок', 'четырёх пятёрок'],
-	// No kind of work weighs more by itself.
+	// No kind of work has a higher default weight.
 	WEIGHT_MAX = 3;
 /** «за II четверть» and «за I полугодие» have the same words as the period's name. @param {Period} period */
 const forPeriod = period => `за ${period.name}`;

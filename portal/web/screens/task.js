@@ -1,4 +1,4 @@
-// A homework that is handed in as photos: the task, the choice of photos, their way to the school, and the teacher's answer.
+// A homework that is handed in as photos: the task, the choice of photos, their upload, and the teacher's answer.
 import {RETURNED, WAITING, draftKey, dropArrivedDrafts, sentWork, stateText, titleOfAnswer, watchSentWorks} from '../diary/handed_in.js';
 import {inTurn} from '../diary/renew.js';
 import {readerWith, readWeek} from '../diary/weeks.js';
@@ -35,7 +35,7 @@ const isOpen = ({closed, handedIn = []}) => !closed && handedIn.every(one => isR
 /** Only the last handing in counts. One that follows a return has no time limit. @param {Api.WorkToHandIn} work */
 const wouldTurnLate = ({dueAtMs, handedIn = []}) => now() > +dueAtMs && handedIn.some(one => one.state === WAITING && !one.late && !one.again);
 const TURNS_LATE = 'Работа сдана вовремя, но срок уже прошёл. Новые фото получат пометку «позже срока».';
-// A pressed button is mostly gone with its step. Its `data-row` then gives the focus to the beginning of the next step.
+// A pressed button usually disappears with its step. Its `data-row` then moves the focus to the start of the next step.
 const STEP = {'data-row': 'step'};
 /** @param {string} title */
 const overLine = title => h('h2.over-line', {...STEP, tabindex: -1}, title);
@@ -53,7 +53,7 @@ function dueText({dueAtMs}) {
 /** What the screen shows as handed in. @param {Task} task */
 const shownWork = ({work: {handedIn}}) => ({ref: handedIn?.[0].ref, state: handedIn?.[0].state});
 
-/** Without photos it takes the work back. @param {Task} task @param {Prepared[]} photos */
+/** Hands in the photos. Without photos, takes the work back. @param {Task} task @param {Prepared[]} photos */
 function handIn(task, photos) {
 	const {pupil, role} = task,
 		{work, day, subjectName} = task.work,
@@ -177,7 +177,7 @@ function answerPart(handedIn, marks) {
 /** @param {Task} task @param {Api.HandedInWork} handedIn */
 function handedInPart({role}, {files = [], state, recordedAtMs, late, byGuardian}) {
 	const keptToDay = Math.max(0, ...files.map(file => file.keptToDay || 0)),
-		// The photos of a checked work go earlier if the school lacks room.
+		// The photos of a checked work are deleted earlier if the school lacks space.
 		keeping = () => (state === WAITING ? `хранятся по ${dayText(keptToDay)}` : `удалятся не позже ${dayText(addDays(keptToDay, 1))}`),
 		leaves = files.map((file, i) => once(['recorded', file.sha256, file.state, i], () => sentFile(file, {role})));
 	return [
@@ -190,7 +190,7 @@ function handedInPart({role}, {files = [], state, recordedAtMs, late, byGuardian
 	];
 }
 
-/** What the family can do with a work that it has handed in. @param {Task} task @param {Api.HandedInWork} handedIn */
+/** Shows the family's actions for a work that it has handed in. @param {Task} task @param {Api.HandedInWork} handedIn */
 function actsPart(task, handedIn) {
 	const pick = () => task.picker.input.click(),
 		/** @type {any[]} */ answers = [['Оставить'], ['Да, забрать', () => handIn(task, [])]],

@@ -316,7 +316,7 @@ export default async function teaching(root, id) {
 		return hasSaved ? 'Нагрузка записана. ' : 'Чтобы изменить нагрузку, нажмите на клетку. ';
 	}
 
-	/** After a failure too the table shows what is recorded, so the next press sends only the rest. @param {() => Promise<unknown>} act */
+	/** Even after a failure the table shows what is recorded, so the next press sends only the rest. @param {() => Promise<unknown>} act */
 	async function recording(act) {
 		root.toggleAttribute('inert', true);
 		try {
