@@ -15,11 +15,11 @@ document.querySelector('header.bar')?.before(line);
 let isForeign = false,
 	lastState = '',
 	drawAgain = () => {};
-// The school says a moment after its refusal whether the pages may stay.
+// A moment after it refuses the session, the school says whether the stored pages may be kept.
 device.onEmpty(() => drawAgain());
 addEventListener('hashchange', () => drawAgain());
 
-/** A filter answers so, and so does a proxy that wants its own sign-in. */
+/** Detects a page that is not the portal's. A web filter sends one, and so does a proxy that wants its own sign-in. */
 async function meetsForeignPage() {
 	try {
 		const answer = await fetch('api/school', {redirect: 'manual', cache: 'no-store'});
@@ -29,31 +29,31 @@ async function meetsForeignPage() {
 	}
 }
 
-/** What it means for an own device that its session has ended. */
+/** Returns the text that explains to the owner of a personal device that the session has ended. */
 function endedText() {
 	if (!link.isRefused || !me.person || vault.isSilent() || location.hash === '#/signin') return '';
 	if (device.isOwn()) return link.asOf ? 'Вход закончился, и вы работаете с сохранёнными страницами. Записи уйдут в журнал, когда вы войдёте.' : '';
 	return device.isMarked({person: me.person, stays: false}) ? 'Вход закрыт, и сохранённые страницы стёрты. Ваши записи целы. Войдите, пока есть сеть.' : '';
 }
 
-/** Call it whenever the link has changed. @param {HTMLElement} main @param {Acts} acts */
+/** Call this whenever the state of the connection has changed. @param {HTMLElement} main @param {Acts} acts */
 export async function drawLine(main, acts) {
 	drawAgain = () => drawLine(main, acts);
 	const isJustLost = link.state === 'offline' && lastState !== 'offline';
 	lastState = link.state;
 	if (isJustLost) isForeign = await meetsForeignPage();
-	// The worker does not answer for the manual, so the foreign page shows itself there.
+	// The service worker does not serve the manual, so a link to the manual shows the foreign page.
 	const [text, act] =
 		isForeign && link.state === 'offline'
 			? ['Вместо журнала отвечает другая страница: фильтр или вход в сеть. ', h('a', {href: 'help/offline.html', target: '_blank'}, 'Открыть её')]
 			: [endedText(), small('Войти', acts.signIn)];
-	// A screen reader says each change.
+	// A screen reader announces each change, so the line is filled only when its text differs.
 	if (line.dataset.text !== text) fill(line, text && [h('span', text), act]);
 	line.dataset.text = text;
 	line.hidden = !text;
 }
 
-/** The network may be gone again before she has signed in. @param {HTMLElement} main the screen for signing in */
+/** Offers the stored pages, because the network may fail again before the sign-in. @param {HTMLElement} main the screen for signing in */
 export async function offerPages(main) {
 	if (await device.lastSession()) main.querySelector('button.go')?.after(h('p.mail', h('a', {href: '#/'}, 'Работать с сохранёнными страницами')));
 }
@@ -64,7 +64,7 @@ export async function offerPages(main) {
 const dateText = ms => `${dayText(dayOf(ms))} ${Math.floor(dayOf(ms) / 10000)} года`;
 
 /**
- * One line for each page. It names no pupil, because the pages are locked.
+ * Describes the unsent work, one line for each page. It names no pupil, because the pages are locked.
  * @param {{person: string, key: CryptoKey}} owner
  */
 async function whatWaits({person, key}) {
@@ -87,7 +87,7 @@ async function whatWaits({person, key}) {
 	];
 }
 
-/** Says why no page opens, if they are locked. @param {HTMLElement} main @param {Acts} acts */
+/** If the stored pages are locked, explains why none of them opens. @param {HTMLElement} main @param {Acts} acts */
 export async function drawLock(main, {show}) {
 	const row = await device.ownerRow();
 	if (!row || !device.isMarked(row) || (await device.lastSession())) return;

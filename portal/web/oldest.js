@@ -1,4 +1,4 @@
-// Chrome 98, Firefox 99 and iOS 15.4 get what they lack. Older browsers cannot read the modules, so this script is of ES5.
+// Adds what Chrome 98, Firefox 99 and iOS 15.4 lack. Older browsers cannot read the modules, so this script is in ES5.
 if (!window.structuredClone || !window.HTMLDialogElement) {
 	document.body.innerText =
 		'Этот браузер слишком стар для журнала. Обновите его: нужен Chrome 98, Firefox 99, iOS 15.4 или новее.';

@@ -5,7 +5,7 @@
 const FOLDER = '@/';
 const FILES = ['FILES'];
 
-// The types of a worker's events are not those of a page, with which this folder is checked.
+// This folder is type-checked as code of a page, but the events of a worker have other types.
 const worker = /** @type {any} */ (self);
 const SCOPE = new URL('./', location.href).href;
 const CACHE = `${SCOPE} ${FOLDER}`;
@@ -20,7 +20,7 @@ const inTime = asking =>
 			asking.then(resolve, reject).then(() => clearTimeout(timer));
 		})
 	);
-// A page needs many files one after the other, and must not wait for each.
+// True after a timeout of the store. A page loads many files in turn, and must not wait for a timeout on each.
 let isSilent = false;
 /**
  * Without an answer of the store the network is asked. If that fails too, a store that is only slow gets more time.
@@ -41,7 +41,7 @@ const isOfItsVersion = answer => answer.ok && /immutable/.test(answer.headers.ge
 /** @param {Response} page */
 const isThisRelease = async page => page.ok && !page.redirected && (await page.clone().text()).includes(FOLDER);
 
-/** Stores all files of the release, or fails. Then the worker before this one stays. */
+/** Stores all files of the release, or fails. After a failure the previous worker stays in use. */
 async function install() {
 	const cache = await caches.open(CACHE),
 		missing = FILES.map(name => SCOPE + FOLDER + name);
@@ -53,7 +53,7 @@ async function install() {
 			await cache.put(url, answer);
 		}
 	}
-	// Two at a time leave the other connections to the page.
+	// Only two files are fetched at a time, which leaves the other connections to the page.
 	await Promise.all([fetchSome(), fetchSome()]);
 	const page = await fetch(SCOPE, {cache: 'no-cache'});
 	if (!(await isThisRelease(page))) throw Error('The portal has another release.');
@@ -76,7 +76,7 @@ async function activate() {
 	await worker.clients.claim();
 }
 
-/** The page lists the machines of its name, which may change within a release. @param {Response} answer */
+/** Stores the page again, because its list of machines may change within a release. @param {Response} answer */
 async function keepPage(answer) {
 	if (await isThisRelease(answer)) await (await caches.open(CACHE)).put(SCOPE, answer);
 }
