@@ -19,7 +19,7 @@ const OTHERS = 'Другие программы, которые школа по�
 const ONLY_HEAD = 'Роли администрации, объединение людей и смену имени ученика с отметками под защитой записывает только директор.';
 
 /**
- * A form that sends one request. If that costs a code, the first press asks for its number.
+ * A form that sends one request. If it needs a code, the first press asks the portal for the code's number.
  * @param {{go: string, needsCode: boolean, kids?: unknown[], check?: () => void, act: (code?: string) => Promise<unknown>}} what
  */
 function codeForm({go, needsCode, kids = [], check = () => {}, act}) {
@@ -33,7 +33,7 @@ function codeForm({go, needsCode, kids = [], check = () => {}, act}) {
 			return;
 		}
 		await act(input?.value).catch(error => {
-			// Only a wrong code may be typed again. Any other is spent.
+			// Only a wrong code may be typed again. After any other error, the code is used up.
 			if (error.code === 3 && !error.rule) input?.select();
 			else {
 				input = null;
@@ -95,7 +95,7 @@ function printForm(all, person, show) {
 		const replaced = chosen().filter(p => p.card);
 		fill(note, `Листов: ${chosen().length}. `, replaced.length > 0 && h('span.warn', `Прежние карточки сразу перестанут действовать: ${shortList(replaced)}`));
 	}
-	// The journal may refuse a card for a bare number, and with it all the others.
+	// The journal may refuse a card for a person without a name, and then it refuses all the other cards too.
 	function tickLacking() {
 		for (const box of boxes()) box.checked ||= all.some(p => p.person === box.value && !p.card && (p.surname || p.person === me.person));
 		tell();

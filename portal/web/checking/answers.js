@@ -1,4 +1,4 @@
-// From the teacher's answer to an entry. An answer is pencil at first, so that a slip can be rubbed out without a trace.
+// Turns the teacher's answer into an entry. It is a draft ("pencil") at first, so that a mistake can be undone without a trace.
 import {RETURNED, WAITING} from '../diary/handed_in.js';
 import * as drafts from '../lib/drafts.js';
 import {DEBT, FAILED, PASSED, markOf, numbersOf, spelled} from '../lib/marks.js';
@@ -24,7 +24,7 @@ export const marksOf = ({scale}) => [...numbersOf(scale), ...(scale.hasPass ? [F
 function eventsOf({work, lesson}, {id: pupil, handed, mark, state}, {sign = '', text = '', why}) {
 	const isMark = !['', ACCEPT, RETURN].includes(sign),
 		isNewMark = isMark && sign !== mark?.text,
-		// A debt does not check a work. A mark that stands already does so only together with an answer.
+		// A debt does not count as checking a work. An existing mark counts only together with an answer.
 		isAnswer = sign !== DEBT && handed,
 		isSaid = text.trim() || sign === RETURN || (isAnswer && !isNewMark && (state === WAITING || state === RETURNED)),
 		again = sign === RETURN || (!sign && state === RETURNED),
@@ -42,7 +42,7 @@ function eventsOf({work, lesson}, {id: pupil, handed, mark, state}, {sign = '', 
 export function makeAnswers(page, host) {
 	const {record} = makeLessons(page),
 		href = location.hash;
-	// The pupil whose pencil will be recorded by itself. One that an earlier visit has left waits for the teacher.
+	// The pupil whose draft will be recorded automatically. A draft from an earlier visit waits for the teacher.
 	let pending = '',
 		timer = 0;
 	/** @param {Row} row */
@@ -52,7 +52,7 @@ export function makeAnswers(page, host) {
 	/** @type {(row: Row, change: Draft) => void} */
 	function keep(row, change) {
 		const value = {...draftOf(row), ...change};
-		// The pencil would take half a sentence along.
+		// Stop the timer, or the draft would be recorded with a half-typed comment.
 		if (change.text && pending === row.id) clearTimeout(timer);
 		if (!value.sign && !value.text) drafts.remove(keyOf(row));
 		else drafts.set(keyOf(row), {value, what: `проверка ${page.name}`, name: page.name, href, text: `${row.name}: ${value.sign || value.text}`});
@@ -78,7 +78,7 @@ export function makeAnswers(page, host) {
 		}
 		host.changed();
 	}
-	/** Records the pencil now. Says whether there was one. */
+	/** Records the pending draft now. Returns whether there was one. */
 	function flush() {
 		const row = host.sheet().rows.find(r => r.id === pending);
 		clearTimeout(timer);
@@ -93,7 +93,7 @@ export function makeAnswers(page, host) {
 		flush,
 		/** Whether the work still needs an answer. @param {Row} row */
 		waits: row => row.state === WAITING && (pending !== row.id || draftOf(row).sign === DEBT),
-		/** Whether a comment is typed that no answer will take along. @param {Row} row */
+		/** Whether a comment is typed that no answer will be recorded with. @param {Row} row */
 		hasLooseText: row => !!draftOf(row).text && !draftOf(row).sign && row.state !== WAITING,
 		/** @type {(row: Row, sign: string, why?: string) => void} */
 		put(row, sign, why) {

@@ -1,4 +1,4 @@
-// The photos of one work. They are fetched apart from lib/attachments.js, which would keep them on a personal device.
+// The photos of one work. They are fetched without lib/attachments.js, which would keep them on a personal device.
 import {post, read} from '../lib/api.js';
 import {BINARY, safeName} from '../lib/attachments.js';
 import {fill, h} from '../lib/ui.js';
@@ -102,7 +102,7 @@ export function makePhotos(role) {
 			}
 	}
 	/**
-	 * Draws anew only if the files have changed, so that news move nothing.
+	 * Redraws only if the files have changed, so that live updates move nothing.
 	 * @param {Api.HandedInWork | undefined} work
 	 * @param {Api.HandedInWork | undefined} next is fetched after this one
 	 * @param {Api.HandedInWork | undefined} last stays in memory, for going back after a slip

@@ -1,4 +1,4 @@
-// What each pupil has handed in for one work, and how the teacher has answered. Entries on their way count too.
+// What each pupil has handed in for one work, and how the teacher has answered. Entries in the queue count too.
 import {ACCEPTED, MARKED, RETURNED, WAITING} from '../diary/handed_in.js';
 import {called, cellText, isHomework, onPage, rollAt, shut} from '../lib/book.js';
 import {mean} from '../lib/book_means.js';
@@ -35,7 +35,7 @@ import {initials, join} from '../lib/ui.js';
 
 const MARKS_SHOWN = 3;
 
-/** Does to the row what the journal will do. @type {(row: Row, cell: Cell, lesson: Lesson, entry: Entry) => void} */
+/** Changes the row as the journal will. @type {(row: Row, cell: Cell, lesson: Lesson, entry: Entry) => void} */
 function apply(row, cell, {lesson}, entry) {
 	const added = entry.events.findIndex(e => e.commentAdded?.pupil === row.id && e.commentAdded.lesson === lesson),
 		comment = entry.events[added]?.commentAdded,

@@ -67,7 +67,7 @@ class Checking {
 	get row() {
 		return this.sheet.rows.find(row => row.id === this.chosen);
 	}
-	/** The others in the order of the list, from the chosen pupil on and round to him. */
+	/** The other pupils in list order, starting after the chosen pupil and wrapping around. */
 	get others() {
 		const {rows} = this.sheet,
 			at = rows.findIndex(row => row.id === this.chosen);
@@ -136,7 +136,7 @@ class Checking {
 		};
 		return row.mark && ![row.mark.text, ACCEPT, RETURN].includes(sign) ? this.withReason(row, sign, put) : put();
 	}
-	/** Who is used to the journal types «5/4» or «4-». The rest of it must not answer the next work. @param {string} key @param {string} sign */
+	/** Teachers type «5/4» or «4-» out of habit. The later keys must not answer the next work. @param {string} key @param {string} sign */
 	type(key, sign) {
 		const {typed, last} = this,
 			isSlash = typed.length === 1 && key === '/';
@@ -152,7 +152,7 @@ class Checking {
 		if (!row || no) this.beside.tell(no || 'Сначала выберите ученика.');
 		else askToReturn(row, this.answers, isConfirmed => (isConfirmed ? this.answer(RETURN, row) : this.draw()));
 	}
-	/** A comment on a work that waits goes with its answer. */
+	/** A comment on an unchecked work is recorded together with the answer. */
 	comment() {
 		const {row} = this;
 		if (!row || !this.answers.draftOf(row).text) return;
@@ -172,7 +172,7 @@ class Checking {
 		if (this.last.id === row.id) this.last = {id: '', text: ''};
 		this.draw();
 	}
-	/** Goes back to the last answer. Nothing that is recorded is unsaid behind the teacher's back. */
+	/** Goes back to the last answer. A recorded answer is never voided without the teacher's knowledge. */
 	undo() {
 		const row = this.sheet.rows.find(r => r.id === this.last.id),
 			isPencil = row && this.answers.draftOf(row).sign,
@@ -182,7 +182,7 @@ class Checking {
 		this.go(row, 'Отменять нечего.');
 		if (row && !isPencil) this.beside.tell(isAnew ? 'Отменить нельзя: работа уже сдана заново.' : 'Это уже записано. Дайте верный ответ или уберите прежний.');
 	}
-	/** Who is used to the journal presses Enter after a mark. That must not skip a work. */
+	/** Teachers press Enter after a mark out of habit. That must not skip a work. */
 	enter() {
 		this.typed = '';
 		if (this.answers.flush()) return;
@@ -257,7 +257,7 @@ export default async function checking(root, here, day, work) {
 	body.dataset.view = 'pupils';
 	document.querySelector('.bar nav')?.after(...screen.heads);
 	root.append(...screen.parts);
-	// Opening a work is recorded in the access log. So one opens by itself only for a teacher who has come to check it.
+	// Opening a work is recorded in the access log. So a work opens automatically only for a teacher who has come to check it.
 	const begun = first.rows.find(row => answers.draftOf(row).sign || answers.draftOf(row).text);
 	screen.choose(NARROW.matches || first.whyShut ? undefined : begun || screen.next);
 

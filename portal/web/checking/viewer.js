@@ -82,7 +82,7 @@ function notesOf({state, handed, answer, mark, comments, refused}, dismiss) {
 	];
 }
 
-/** The buttons stay while the work changes, and so does the focus. @param {import('../page/model.js').Page} page @param {Acts} acts */
+/** Reusing the buttons for each work keeps the focus. @param {import('../page/model.js').Page} page @param {Acts} acts */
 const buttonsOf = (page, acts) => ({
 	digits: page.isMarked && h('div.digits', marksOf(page).reverse().map(mark => button(mark, () => acts.answer(mark)))),
 	accept: button('Принять', () => acts.answer(ACCEPT)),
@@ -150,7 +150,7 @@ export function makeViewer(page, answers, photos, acts) {
 		);
 		fill(accept, 'Принять ', page.isMarked && h('span', row?.mark && row.mark.text !== DEBT ? `с отметкой ${row.mark.text}` : 'без отметки'));
 		sendBack.hidden = !!whyClosed;
-		// A screen reader says each change.
+		// A screen reader announces each change of this element.
 		if (last !== drawnSaid) fill(said, last && [h('span', last), button('Отменить', acts.undo, 'button.quiet.small')]);
 		drawnSaid = last;
 		fill(foot, whyShut ? h('p.dim', h('b', 'Только чтение. '), whyShut) : row && [said, bar, keysOf(page, !whyClosed)]);

@@ -1,4 +1,4 @@
-// The codes of many people. The portal hashes each like a password, so a school takes minutes, and may be interrupted.
+// Issues many codes. The portal hashes each like a password, so a school takes minutes, and may be interrupted.
 import {knows, newCode} from '../lib/api.js';
 import {fullName} from '../lib/ui.js';
 import {forgetUnprinted, noteUnprinted} from './unprinted.js';
@@ -7,11 +7,11 @@ import {forgetUnprinted, noteUnprinted} from './unprinted.js';
 /** @typedef {Recipient & {login: string, code: string}} Slip */
 /** @typedef {Error & {rule?: string}} Failure with a rule, the journal has refused this one person */
 
-/** One is hashed while another is recorded. The portal allows a person five, and more would only delay others' sign-ins. */
+/** One code is hashed while another is recorded. The portal allows five a person. More would only delay others' sign-ins. */
 const AT_ONCE = 3;
 const NAMESAKES_MAX = 30;
 
-/** Two people may have one name: then the next way to write it is tried. @param {Api.Person} p */
+/** Two people may have the same name. Then the next form of the login is tried. @param {Api.Person} p */
 function loginsOf(p) {
 	// Nobody finds the letter Ӏ on a keyboard.
 	const /** @type {string} */ name = fullName(p),
@@ -57,7 +57,7 @@ export function makeBatch(recipients) {
 		}
 	}
 	/**
-	 * Serves those who are left, until a failure or stop(). It ends only when no request is under way.
+	 * Issues the remaining codes, until a failure or stop(). It returns only when no request is running.
 	 * @param {(done: number) => void} tell
 	 * @returns {Promise<string>} why it has failed, or ''
 	 */

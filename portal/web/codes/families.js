@@ -1,4 +1,4 @@
-// The way of each slip: home with a child, or from hand to hand.
+// Decides how each slip with a code is delivered: a child takes it home, or it is handed over in person.
 import {me, school} from '../lib/me.js';
 import {fullName, join} from '../lib/ui.js';
 
@@ -18,7 +18,7 @@ export const isOfStaff = p => rolesOf(p).some(role => !FAMILY_ROLES.includes(rol
 export const isOfOffice = p => rolesOf(p).some(role => OFFICE_ROLES.includes(role));
 /** @param {Api.Person} p @returns {string | undefined} */
 const classIdOf = p => (rolesOf(p).includes('ROLE_PUPIL') ? p.stay?.classId : undefined);
-/** A role can be given to a bare number. @param {Api.Person} p */
+/** A role can be given to a person who has only an id and no name. @param {Api.Person} p */
 export const nameOf = p => fullName(p) || `№${p.person}`;
 /** @param {Api.Person} p */
 export const childName = p => join([p.surname, p.givenName], ' ');
@@ -49,7 +49,7 @@ function neverByChild(all) {
  * @returns {Stack[]} none is empty
  */
 export function arrange(chosen, all) {
-	// Nobody gives himself a code: the own password is changed with the old one.
+	// Users issue no code to themselves: they change their password by entering the old one.
 	const people = new Map(chosen.filter(p => p.person !== me.person && !p.nameState).map(p => [p.person, p])),
 		inPerson = neverByChild(all),
 		classes = school.classes.map(c => ({className: c.name, pupils: [...people.values()].filter(p => classIdOf(p) === c.classId)})),

@@ -17,7 +17,7 @@ export const slipCount = n => (n ? many(n, 'листок', 'листка', 'ли
 /** @param {Api.Person} p */
 function stateText(p) {
 	if (p.hasPassword) return 'уже входит';
-	// For the journal a binding is a code without an end.
+	// In the journal, a single sign-on binding is a code that never expires.
 	if (!p.hasCode || bindsNames()) return '';
 	return +p.codeExpiresMs ? `код уже выдан, действует до ${dayText(dayOf(+p.codeExpiresMs))}` : 'код уже выдан';
 }
@@ -67,7 +67,7 @@ export function peopleList(stacks, {isTicked, onChange}) {
 	count();
 	return {
 		sections,
-		/** In the order of the printout. */
+		/** The ticked people, in the order of the printout. */
 		ticked: () => stacks.flatMap(tickedIn),
 		unticked: () => [...boxes].filter(([, box]) => !box.checked).map(([recipient]) => recipient),
 		/** @param {(p: Api.Person, isTicked: boolean) => boolean} isWanted */

@@ -42,7 +42,7 @@ export default async function colleagues(root) {
 		fill(list, people.map(p => colleagueRow(p, draw)));
 	}
 	function build() {
-		// Nothing in the list would tell the two apart.
+		// Nothing in the list would tell two people with the same name apart.
 		const twin = people.find(p => lettersOf(fullName(p)) === lettersOf(name.value));
 		if (twin) throw Error(`${fullName(twin)} уже есть в списке. Если это другой человек, допишите отчество или отдел.`);
 		const person = newNumber();

@@ -15,10 +15,10 @@ const BOOK_MS = 15 * 60000;
 const FIRST_DAY = 20000101;
 const LEGEND = '? – данных нет, это не ноль. Скрыто – меньше 10 учеников: по числам можно узнать ребёнка. Ни то ни другое не входит в итог.';
 
-/** The node counts no day that has not come, and none before FIRST_DAY. Today is undefined. @param {number} day */
+/** The node counts no future day, and none before FIRST_DAY. For today, the result is undefined. @param {number} day */
 const dayToAsk = day => (day && day < today() ? Math.max(day, FIRST_DAY) : undefined);
 
-/** Paper is read on other days too, so it gets the date. @param {Totals} totals */
+/** A printout may be read on a later day, so it shows the date. @param {Totals} totals */
 function stateOf({rows = [], waiting = 0, sum: {asOfMs}}) {
 	if (waiting) return `Посчитано школ: ${rows.length - waiting} из ${rows.length}…`;
 	const failed = rows.filter(row => row.failed).length;
@@ -40,7 +40,7 @@ function firstScrollOf(scroll) {
 export default async function district(root, sectionName = 'today', namedDay = '') {
 	/** @type {Totals | undefined} */
 	let totals,
-		/** Without one, each school is counted for its own today. @type {number | undefined} */
+		/** Without a day, each school is counted for its own today. @type {number | undefined} */
 		day = dayToAsk(+namedDay),
 		firstScroll = 0,
 		turn = 0,
@@ -122,7 +122,7 @@ export default async function district(root, sectionName = 'today', namedDay = '
 		}
 		timer = totals.waiting ? setTimeout(load, PAUSE_MS, totals.askedAtMs, headers) : setTimeout(renew, RENEW_MS);
 	}
-	// A window that nobody sees costs the node nothing.
+	// A hidden window sends no requests to the node.
 	function renew() {
 		if (document.hidden) timer = setTimeout(renew, 1000);
 		else void load(undefined, BACKGROUND);

@@ -33,7 +33,7 @@ export function illnessFigures(totals) {
 	);
 }
 
-/** The numbers stand beside it, so it is hidden from screen readers. @param {Totals} totals @returns {import('./table.js').Chart} */
+/** Screen readers skip the chart, which repeats the numbers. @param {Totals} totals @returns {import('./table.js').Chart} */
 export function illnessChart(totals) {
 	const ticks = [0, 10, 20, MOST],
 		/** @type {(height: number, kids: (Node | false)[]) => Node} */

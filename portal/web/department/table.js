@@ -12,7 +12,7 @@ import {fill, h, join, region} from '../lib/ui.js';
 /** By the name of a column; '' is that of the schools. @typedef {{by: string, isDown: boolean}} Order */
 /** Takes the place of a note that is empty. @typedef {{column: string, head: unknown, of: (row: Row) => unknown}} Chart */
 
-/** Not known, or hidden: undefined. @param {Cell} [cell] */
+/** Returns undefined if the number is unknown or hidden. @param {Cell} [cell] */
 export function numberOf(cell = {}) {
 	if (cell.decimal !== undefined) return +cell.decimal / 100;
 	return cell.number === undefined ? undefined : +cell.number;
@@ -28,7 +28,7 @@ export const cellOf = (totals, row, name) => row.cells[totals.columns.findIndex(
 /** @param {Column} column */
 const isText = column => column.totalsKind === 'TOTALS_KIND_TEXT';
 
-/** Who has no data needs a call, so he stands first. What is hidden stands last. @param {Totals} totals @param {Order} order */
+/** Schools without data need a call, so they are first. Hidden values are last. @param {Totals} totals @param {Order} order */
 function sorted(totals, {by, isDown}) {
 	const cell = (/** @type {Row} */ row) => cellOf(totals, row, by) || {text: row.name || ''},
 		rank = (/** @type {Cell} */ c) => (c.hidden ? 2 : +(c.text !== undefined || numberOf(c) !== undefined));

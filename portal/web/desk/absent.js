@@ -1,4 +1,4 @@
-// «Школа сегодня»: how many pupils each class lacks, and whose absence nobody has explained.
+// «Школа сегодня»: how many pupils are absent from each class, and whose absence nobody has explained.
 import {button, dialog, go, h, initials, join, many, region, fullName} from '../lib/ui.js';
 import {addDays, clock, dayInput, dayText, moment, now, parseDay, today} from '../lib/dates.js';
 import {persons} from '../lib/api.js';
@@ -15,14 +15,14 @@ import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from '../li
 const TOTAL = 'Всего',
 	[UNKNOWN, REPORTED] = ['неизвестна', 'семья сообщила'],
 	DAYS_SHOWN = 10,
-	// So many classes fit on any screen.
+	// This many classes fit on any screen.
 	ROWS_UNFOLDED = 12,
-	// From this share of ill pupils on, a school may close a class.
+	// A school may close a class when at least this percentage of its pupils is ill.
 	ILL_PERCENT = 20,
-	// A few pupils learn at home. If fewer than these had a roll call, a whole group lacks one.
+	// A few pupils learn at home. If less than this share has an attendance record, a whole group lacks one.
 	CALLED_SHARE = 0.75;
 
-/** Nobody is asked who is away today. @param {Promise<import('./away.js').Away>} away */
+/** Leaves out the class teachers who are away today. @param {Promise<import('./away.js').Away>} away */
 async function presentClassTeachers(away) {
 	const [all, {absences}] = await Promise.all([persons({role: 'ROLE_CLASS_TEACHER'}), away]);
 	return all.filter(p => !absenceOn(absences, p.person, today()));
@@ -39,7 +39,7 @@ function askButton(name, teachers) {
 	return button(initials(fullName(teacher)), write, 'button.quiet');
 }
 
-/** The report has only his name. @param {Row} pupil */
+/** The report has only the pupil's name, and no id. @param {Row} pupil */
 async function openPupil({Класс, Ученик}) {
 	const classId = classNamed(Класс)?.classId,
 		found = await persons({classId, role: 'ROLE_PUPIL', surname: Ученик}).catch(() => []);
@@ -48,7 +48,7 @@ async function openPupil({Класс, Ученик}) {
 }
 
 /**
- * The report knows only the reasons that the school has recorded. It has no ids, so a family's word is found by class and name.
+ * The report knows only the reasons that the school has recorded. It has no ids, so a family's note is found by class and name.
  * @param {Absent[]} absent @param {Api.AbsenceReport[]} reports @param {number} day @returns {Absent[]}
  */
 function withReported(absent, reports, day) {
@@ -144,7 +144,7 @@ function summary(total, classes, unknown) {
 	);
 }
 
-/** The classes about which there is nothing to ask are one row, until it is pressed. @param {Row[]} classes */
+/** The classes that need no attention are folded into one row, until the row is pressed. @param {Row[]} classes */
 function foldedRow(classes) {
 	const sum = (/** @type {string} */ column) => classes.reduce((n, row) => n + row[column], 0);
 	/** @param {any} e */
@@ -227,7 +227,7 @@ function isEarly() {
 	return ends.length > 0 && now() < moment(today(), Math.min(...ends));
 }
 
-// On a day without lessons, and early in the morning, the section shows the last day that had some.
+// On a day without lessons, and early in the morning, the section shows the last day that had lessons.
 /** @param {Promise<import('./away.js').Away>} away @param {Promise<Api.AbsenceReport[]>} reports */
 export default (away, reports) =>
 	lateSection('Кого из учеников нет', async () => {

@@ -14,7 +14,7 @@ import {caption, grouped, section} from '../lib/desk.js';
  */
 
 const lastDay = () => addDays(today(), LONG_DAYS - 1);
-// The journal knows absences from level 9 on.
+// The journal records staff absences from feature level 9 on.
 const hasAbsences = () => me.level >= LEVEL_OF_PRESENCE;
 
 export async function readAway() {
@@ -50,7 +50,7 @@ export function uncovered({lessons, nameOf}) {
 		later.length > 0 && `, в следующие дни ещё ${later.flat().length}`,
 		`. Нет: ${join([...new Set(first.map(l => nameOf(l.absent)))])}`
 	];
-	// The bell does not wait, so this stands before all else that is due on that day.
+	// A lesson cannot be postponed, so this task comes before all others that are due on that day.
 	return [{text, link: linkTo(`#/plan/school/${day}`, 'Найти замену'), due: day - 0.5}];
 }
 

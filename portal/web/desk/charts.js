@@ -1,4 +1,4 @@
-// The two small charts in the deputy's tables. The numbers stand beside them, so screen readers skip the charts.
+// The two small charts in the deputy's tables. The numbers are beside them, so screen readers skip the charts.
 import {svg} from '../lib/svg.js';
 
 const HEIGHT = 18,
@@ -32,7 +32,7 @@ export const scale = () =>
 	);
 
 /**
- * A ring where a percentage was, and a dot where it is.
+ * Draws a ring at the earlier percentage, and a dot at the current one.
  * @param {number | null} before
  * @param {number | null} now
  */

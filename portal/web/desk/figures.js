@@ -13,7 +13,7 @@ export const FIGURES = [
 	{name: 'Средний балл', title: 'Средний балл', column: 'Средний балл', digits: 2, unit: ''}
 ];
 export const [, QUALITY] = FIGURES;
-// A fall in quality of so many points is bold.
+// A fall in quality of this many points is shown in bold.
 const STEEP = -10;
 
 /** @type {(row: Row, figure: Figure) => string} */
@@ -43,7 +43,7 @@ export function completeness(total) {
 		.join(' ');
 }
 
-// Districts may count otherwise, so screen and paper state the formulas.
+// Districts may calculate differently, so the screen and the printout show the formulas.
 export const FORMULAS = {
 	pupils:
 		'Успеваемость – доля учеников без «2», н/а и незачёта. Качество знаний – доля учеников только с «4» и «5»; ' +

@@ -1,4 +1,4 @@
-// «Ждёт вас»: the one amber area of «Школа сегодня». The nearest time limit stands first.
+// «Ждёт вас»: the one amber area of «Школа сегодня». The task with the nearest time limit comes first.
 import {button, fill, h, many} from '../lib/ui.js';
 
 /**
@@ -24,7 +24,7 @@ export default function forYou() {
 		hasFailed = false;
 	function fold() {
 		const lines = allLines(),
-			// One line would take as much room as the line that offers it.
+			// A single line is not folded: the line that unfolds it would take as much room.
 			hidden = isUnfolded || lines.length <= SHOWN + 1 ? [] : lines.slice(SHOWN);
 		for (const li of lines) li.hidden = hidden.includes(li);
 		fill(
@@ -47,7 +47,7 @@ export default function forYou() {
 		const kids = link === undefined ? h('div.whole', text) : [h('p', text), h('div.links', link)];
 		list.insertBefore(h('li', {'data-due': due}, kids), later || null);
 	}
-	/** What was not read may have the nearest time limit, so this line stands first and is never folded. */
+	/** A task that could not be read may be the most urgent, so this line comes first and is never folded. */
 	function tellOfFailure() {
 		if (hasFailed) return;
 		hasFailed = true;

@@ -1,5 +1,5 @@
-// Asks the head to send the founder a page with a QR code, once for each signed period. The register of documents remembers
-// her answer, so it holds on every device and portal.
+// Asks the head to send the founder a page with a QR code, once for each signed period. The register of documents remembers her
+// answer, so it applies on every device and portal.
 import {readPages} from '../journals/pages.js';
 import {fresh} from '../lib/api.js';
 import {isEnd, me, school} from '../lib/me.js';
@@ -36,7 +36,7 @@ function taskOf({period, name}) {
 	const action = `paper/founder/0/${period}/${me.role}/${newHexId()}`,
 		/** @type {HTMLElement} */
 		form = h('form', {method: 'post', target: '_blank', action}, h('button.link', 'Открыть лист'));
-	// A browser does not send a form that has left the page.
+	// A browser does not send a form that has been removed from the document.
 	form.addEventListener('submit', () => setTimeout(() => form.closest('li')?.remove()));
 	return {
 		text: [h('b', `${name}: журналы подписаны.`), ' Отправьте учредителю лист с QR-кодом. Имён и отметок в нём нет.'],

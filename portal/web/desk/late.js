@@ -1,4 +1,4 @@
-// «Школа сегодня»: what teachers have not recorded, and what the end of the period holds.
+// «Школа сегодня»: what teachers have not recorded, and what to expect at the end of the period.
 import {fill, h, initials, join, pupilCount, small} from '../lib/ui.js';
 import {addDays, dayText, parseDay, today} from '../lib/dates.js';
 import {isEnd, periodText, school} from '../lib/me.js';
@@ -7,7 +7,7 @@ import {allClasses, caption, grouped, lateSection, rowsOf, twoNames} from '../li
 /** @typedef {import('../lib/desk.js').Row} Row */
 
 const ALONE = 'ученик не в группе',
-	// So many days before a period ends, there is still time to help a pupil.
+	// This many days before a period ends, there is still time to help a pupil.
 	CLOSING_DAYS = 21,
 	NOT_FOUND = 5;
 

@@ -13,7 +13,7 @@ import {rowsOf} from '../lib/desk.js';
 // A device works for three weeks without a network, and holidays may follow.
 const DAYS_BACK = 35;
 
-/** School days in a row are one outage. @returns {Promise<Outage[]>} */
+/** Consecutive school days count as one outage. @returns {Promise<Outage[]>} */
 async function readOutages() {
 	/** @type {Outage[]} */
 	const list = [];
@@ -48,7 +48,7 @@ export async function outages() {
 	function offer({first, last, next}) {
 		const text = h('span.outage', h('b', `${spanText(first, last)} в журнал не поступило ни одного урока.`)),
 			place = h('div');
-		// The limits of the last day's topics and homework end on the next one.
+		// The time limits for the last day's topics and homework end on the next day.
 		const extend = () =>
 			fill(
 				place,

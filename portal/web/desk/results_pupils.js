@@ -1,4 +1,4 @@
-// Beside the table of «Успеваемость»: who fails, and who has a single three.
+// The lists beside the table of «Успеваемость»: failing pupils, and pupils with a single mark 3.
 import {h, join} from '../lib/ui.js';
 import {caption, grouped, twoNames} from '../lib/desk.js';
 import {classAddress} from './results_table.js';

@@ -1,4 +1,4 @@
-// What waits for the head and the deputies, besides lessons without a teacher and outages. Each function gives some tasks.
+// The tasks of the head and the deputies, besides lessons without a teacher and outages. Each function gives some tasks.
 import {BACKGROUND, call, link, send} from '../lib/api.js';
 import {askPortal} from '../lib/attention.js';
 import {addDays, dayText, spanText, today} from '../lib/dates.js';
@@ -13,7 +13,7 @@ import {lackOf} from '../lib/lack.js';
 
 /** @typedef {Promise<(import('./for_you.js').Task | false)[]>} Tasks */
 
-// «Пропуски» shows the reports of as many days, and those concerned see the rows of the register for as many.
+// For how many days «Пропуски» shows reports, and for how many days those concerned see the rows of the register.
 const [REPORT_DAYS, ACCESS_DAYS] = [28, 30];
 const PAGES_NAMED = 3;
 const isHead = () => me.role === 'ROLE_HEAD';
@@ -22,7 +22,7 @@ const isHead = () => me.role === 'ROLE_HEAD';
 export async function servers() {
 	const {needsAttention} = await askPortal(),
 		help = h('a', {href: 'help/head.html#если-серверам-нужно-внимание', target: '_blank'}, 'Подробнее');
-	// If the trouble begins while this screen is open, the line under the bar tells of it.
+	// If the trouble begins while this screen is open, the line under the bar reports it.
 	document.querySelector('.attention')?.classList.toggle('is-task', !!needsAttention);
 	return [
 		needsAttention && {text: [h('b', 'Серверам журнала нужно внимание.'), ' Скажите администратору.'], link: help, due: today()}
@@ -97,7 +97,7 @@ export async function founderPage(pages) {
 	const locks = isHead() && me.level >= LEVEL_OF_FAMILIES && !link.state ? (await pages).flatMap(p => p.locks || []) : [];
 	return locks.length ? [await (await import('./founder.js')).default(locks)] : [];
 }
-/** No table of this screen has a class without lessons. @param {Promise<Api.PageControl[]>} reading @returns {Tasks} */
+/** A class without lessons appears in no table of this screen. @param {Promise<Api.PageControl[]>} reading @returns {Tasks} */
 export async function classesWithoutPages(reading) {
 	const pages = await reading,
 		lack = lackOf(
@@ -117,7 +117,7 @@ export async function earlierRemarks(pages) {
 	return [remarkTask(`Открыто замечание за ${last.label} год`, earlier, Boolean, last.year)];
 }
 
-/** The absences of which families have told in the last weeks. @returns {Promise<Api.AbsenceReport[]>} */
+/** Reads the absences that families have reported in the last weeks. @returns {Promise<Api.AbsenceReport[]>} */
 export async function readReports() {
 	const {reports = []} = me.level >= LEVEL_OF_SECOND_YEAR ? await call('ListAbsences', {fromDay: addDays(today(), -REPORT_DAYS)}) : {};
 	return reports;

@@ -1,4 +1,4 @@
-// The next school loads a pupil's file of marks. The form shows what will be recorded, and names all that will not.
+// The next school imports a pupil's file of marks. The form shows what will be recorded, and names all that will not.
 import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {choice, field, fill, fullName, h, join} from '../lib/ui.js';
 import {addDays} from '../lib/dates.js';
@@ -37,7 +37,7 @@ async function placeOf(facts, classId) {
 	throw Error('Сначала зачислите ученика в класс.');
 }
 
-/** Marks of lessons go by their days where the schools have different periods. @type {(place: Place, row: Row) => Period | undefined} */
+/** If the schools' periods differ, lesson marks go by their dates. @type {(place: Place, row: Row) => Period | undefined} */
 function periodFor({periods}, row) {
 	const parts = periods.filter(p => !isEnd(p));
 	if (row.isFinal) return periods.find(p => p.name === row.period);
@@ -181,7 +181,7 @@ function preview(box, person, place, rows) {
 	return events;
 }
 
-/** What form() needs. @type {(person: Api.Person, facts: Fact[], lastClass: string) => object} */
+/** Returns the options for form(). @type {(person: Api.Person, facts: Fact[], lastClass: string) => object} */
 export default function arrival(person, facts, lastClass) {
 	/** @type {() => Api.NewEvent[]} */
 	let events = () => [];

@@ -9,7 +9,7 @@ import {UPGRADE, isSecondary} from './terms.js';
 /** @typedef {import('./terms.js').Answer} Answer */
 /** @typedef {import('./terms.js').Course} Course */
 
-// It only fills the form until the school has said its own.
+// This default only fills the form until the school has recorded its own choice.
 /** @type {(subjects: Api.SubjectDefined[], taught: Api.SubjectDefined[]) => Course[]} */
 const usualCourses = (subjects, taught) =>
 	USUAL_COURSES.flatMap(({name, courses, examForAll}) => {
@@ -64,7 +64,7 @@ export default function coursesForm(answers, then) {
 		/** @param {Course} c */
 		const isSpecial = c =>
 			c.examForAll || c.name !== subjectOf(c.subject).name || all.some(x => x !== c && x.carrier === c.subject);
-		// An empty list would look as if the school had said nothing.
+		// An empty list would look as if the school had recorded no choice.
 		return [
 			'Состав предметов',
 			{coursesSet: {year, grade, courses: all.some(isSpecial) ? all.filter(isSpecial) : all.slice(0, 1)}}

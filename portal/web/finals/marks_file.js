@@ -62,7 +62,7 @@ function cellsOf(text) {
 /** @type {(file: Blob) => Promise<Row[]>} */
 export async function readMarks(file) {
 	const bytes = await file.slice(0, BYTES_MAX).arrayBuffer(),
-		// Excel may have saved it anew.
+		// Excel may have saved the file again, in another encoding.
 		text = ['utf-8', 'windows-1251'].map(code => new TextDecoder(code).decode(bytes)).find(t => t.startsWith(TITLES.join(';')));
 	if (!text || file.size > BYTES_MAX) throw Error('Это не файл отметок. В прежней школе его даёт кнопка «Файл отметок».');
 	const lines = cellsOf(text).slice(1);

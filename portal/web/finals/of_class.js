@@ -30,7 +30,7 @@ function columnsOf(answer) {
 		const [{subject}] = marks,
 			grade = Math.max(...marks.flatMap(m => m.terms.map(term => term.grade))),
 			hasEnded = grade < answer.grade,
-			// If most of the class has had it, the others have probably had it in another school.
+			// If most of the class has had the subject, the others have probably had it in another school.
 			lacking =
 				hasEnded && marks.length * 2 > answer.pupils.length
 					? answer.pupils.filter(p => !marks.some(m => m.pupil === p.person))
@@ -50,7 +50,7 @@ const titleOf = (answer, mark) =>
 /** @type {(answer: Answer, mark: Overall) => boolean} */
 const lacksPage = (answer, mark) => !mark.page && mark.terms.some(term => term.grade === answer.grade);
 
-/** What somebody has to settle; '' if nothing. @type {(answer: Answer, mark: Overall) => string} */
+/** The problem that somebody has to resolve, or ''. @type {(answer: Answer, mark: Overall) => string} */
 function trouble(answer, mark) {
 	if (mark.finalMark) return isQuestion(mark) ? difference(mark) : '';
 	if (lacksPage(answer, mark)) return `нет страницы «${subjectOf(mark.subject).name}»`;

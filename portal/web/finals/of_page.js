@@ -84,11 +84,11 @@ function termCells(answer, mark, group, redraw) {
 	});
 }
 
-/** Below this level a pupil who has left gets no new mark. @type {(answer: Answer, mark: Overall) => boolean} */
+/** Below this feature level a pupil who has left gets no new mark. @type {(answer: Answer, mark: Overall) => boolean} */
 const isTooLate = (answer, mark) =>
 	answer.level < LEVEL_OF_SECOND_YEAR && !mark.finalMark && answer.pupils.some(p => p.person === mark.pupil && p.toDay);
 
-/** Why this person records nothing here; '' if she does. @param {Answer} answer */
+/** Why the user cannot record anything here, or '' if she can. @param {Answer} answer */
 function whyNot(answer) {
 	const {firstDay} = /** @type {Api.PeriodDefined} */ (school.periods.find(p => p.period === answer.period));
 	const isOwn = grantsOf('ROLE_SUBJECT_TEACHER').some(g => g.page === answer.pages[0].page);

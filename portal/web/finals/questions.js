@@ -1,4 +1,4 @@
-// What a person records about one pupil's overall mark, in a dialog.
+// The dialogs that record something about one pupil's overall mark.
 import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {choice, h, words} from '../lib/ui.js';
 import {today} from '../lib/dates.js';

@@ -35,7 +35,7 @@ export const periodName = ({periodKind, number = 0}) =>
 
 /** @param {Overall} mark */
 export const differs = mark => !!mark.finalMark && markText(mark.finalMark) !== markText(mark.proposal);
-/** It differs from the proposal, and nobody has said why. @param {Overall} mark */
+/** Whether the mark differs from the proposal, and has no reason. @param {Overall} mark */
 export const isQuestion = mark => differs(mark) && !mark.reason;
 /** @param {Overall} mark */
 export const shown = mark => markText(mark.finalMark || mark.proposal) || '?';
@@ -60,5 +60,5 @@ export const difference = mark =>
 		],
 		': '
 	);
-/** A term that a document can give, or has given. @type {(term: Term, grade: number) => boolean} */
+/** Whether a term can come, or has come, from a document. @type {(term: Term, grade: number) => boolean} */
 export const isFromDocument = (term, grade) => term.grade < grade && (!term.mark || !!term.copied);

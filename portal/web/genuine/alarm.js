@@ -40,7 +40,7 @@ const KINDS = {
 };
 const MARKS_SHOWN = 8;
 
-/** The gravest comes first, and of those one that names its entry. @param {Report} report */
+/** The most serious case comes first. Among equal ones, a case that names its entry comes first. @param {Report} report */
 export const openCases = report =>
 	report.cases
 		.filter(one => !one.endedAt)
@@ -80,7 +80,7 @@ async function markInWords({day, mark: said}) {
 	);
 }
 
-/** What stands in the entry today. @param {import('./report.js').Entry} entry */
+/** Describes the current content of the entry. @param {import('./report.js').Entry} entry */
 export async function entryInWords(entry) {
 	const marks = entry.events.filter(event => event.mark),
 		kinds = new Set(entry.events.map(event => KINDS[event.kind] ?? 'другие сведения')),

@@ -25,7 +25,7 @@ async function register(year, sums) {
 /** @param {string} year @param {HTMLElement} said @param {AbortSignal} signal */
 async function make(year, said, signal) {
 	const progress = h('progress', {max: 100, 'aria-label': 'Сколько собрано'}),
-		// Another portal may answer this, and then the bar has no number.
+		// Another portal may answer this request, and then the progress bar has no number.
 		ask = async () => {
 			const {percent} = await read(await post('api/archive', undefined, 'GET', signal));
 			if (percent) progress.value = percent;

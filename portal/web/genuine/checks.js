@@ -37,7 +37,7 @@ function byServers({selfCheck: own, lookedAt}) {
 	];
 }
 
-/** A later record hides no difference: a forger can write as the head. @param {Audit[]} audits */
+/** A later audit does not hide a difference found earlier, because a forger can write as the head. @param {Audit[]} audits */
 function byAuditor(audits) {
 	const last = lastAudit(audits),
 		earlier = audits.filter(audit => !audit.agreed && audit !== last);

@@ -18,7 +18,7 @@ const rankOf = ({word}) =>
 const united = (lists, isSame) => lists.reduce((all, list) => [...all, ...list.filter(a => !all.some(b => isSame(a, b)))]);
 const isNear = (a = 0, b = 0) => Math.abs(a - b) < SAME_MOMENT_S;
 
-/** The gravest report, with the cases and outcomes of all. @param {Report[]} reports at least one @returns {Report} */
+/** The most serious report, with the cases and outcomes of all. @param {Report[]} reports at least one @returns {Report} */
 export default function gravest(reports) {
 	const sorted = [...reports].sort((a, b) => rankOf(a) - rankOf(b));
 	return {

@@ -21,7 +21,7 @@ export default async function findKey(pasted) {
 		found = new Set();
 	if (text.includes('PRIVATE+KEY+'))
 		throw Error('Это тайный ключ: его нельзя никому давать. Попросите свидетеля сделать новый и прислать файл witness.pub.');
-	// Words before the name have run into it. The id shows where it begins.
+	// Earlier words may be joined to the name. The id shows where the name begins.
 	for (const [, words, id, key] of candidates.filter(candidate => candidate[3][0] === 'B'))
 		for (let begin = 0; begin < words.length; begin++) {
 			const name = words.slice(begin);

@@ -1,4 +1,4 @@
-// The paper that a QR code names. Anybody can copy or edit a code, so this says first whose paper it is, and of which moment.
+// The printout that a QR code names. Anybody can copy or edit a code, so this first shows its owner and its time.
 import {h} from '../lib/ui.js';
 
 /**
@@ -6,7 +6,7 @@ import {h} from '../lib/ui.js';
  *   differs: boolean, changedMarks: number, addedMarks: number, htmlNow?: string}} Paper
  */
 
-/** @type {Record<string, [string, string, string]>} the look, the title and the text where no paper is shown */
+/** @type {Record<string, [string, string, string]>} the style, the title and the text where no printout is shown */
 export const STATES = {
 	withheld: [
 		'wait',
@@ -16,7 +16,7 @@ export const STATES = {
 	unsupported: ['wait', 'Этот документ пока не показать', 'Бумага не проверена. Попросите администратора завершить обновление журнала.']
 };
 
-/** The portal has escaped all texts in it, and the page's policy lets no script of it run. @param {string} html */
+/** The portal has escaped all texts in the HTML, and the content security policy blocks its scripts. @param {string} html */
 function sheet(html) {
 	const host = h('div.redrawn', {tabindex: 0, role: 'group', 'aria-label': 'Документ из журнала'}),
 		look = h('link', {rel: 'stylesheet', href: new URL('../styles/redrawn.css', import.meta.url)});

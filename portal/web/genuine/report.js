@@ -18,7 +18,7 @@ import {now, when} from '../lib/dates.js';
 
 export const DAY_S = 86400;
 
-/** «сегодня, 14:00», and with the year if it is another one. @param {number} seconds since 1970 */
+/** Formats a time as «сегодня, 14:00». The year is added if it is not the current one. @param {number} seconds since 1970 */
 export function at(seconds) {
 	const text = when(seconds * 1000),
 		year = new Date(seconds * 1000).getUTCFullYear();

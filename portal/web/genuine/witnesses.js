@@ -22,7 +22,7 @@ function lastLook(report, witness) {
 	return [h('b.warn', report.lookedAt - witness.signedAt < DAY_S ? 'Не видит новых записей' : 'Молчит больше суток'), time];
 }
 
-/** The days since the first cosignature. Today is not missed yet. @param {Report} report @param {Witness} witness */
+/** The days since the first cosignature. Today does not count as missed yet. @param {Report} report @param {Witness} witness */
 function strip(report, {days, endedAt}) {
 	const today = Math.floor(report.lookedAt / DAY_S),
 		shown = Array.from({length: DAYS}, (_, i) => today - DAYS + 1 + i).filter(day => day >= days[0]),

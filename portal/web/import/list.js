@@ -24,7 +24,7 @@ import {group, openQuestions, unreadGroup} from './preview.js';
  *   The table of «Итоги года», in place of a file. Without a text the year's recorded decisions are shown. back() returns to the table.
  */
 
-/** Who can record what this person may not. */
+/** The role that can record what this user may not. */
 const superior = () => (me.role === 'ROLE_SECRETARY' ? 'завуч или директор' : 'директор');
 
 /** @type {Record<string, {name: string, hint: string, answers: Answers, go: string, isForHeads?: boolean}>} */
@@ -110,11 +110,11 @@ function mostAlike(tables) {
 	return Math.max(0, ...kinds.map(what => new Set(open.filter(s => s.what === what).map(s => s.key)).size));
 }
 
-/** About a guardian whom the file lacks. @param {Note} note */
+/** Whether the note is about a guardian who is not in the file. @param {Note} note */
 const isOfAccess = note => !!note.key?.startsWith('access-');
-/** For fact(), where a name alone would mislead. @param {Note} note */
+/** Adds the text to the name for fact(), where a name alone would mislead. @param {Note} note */
 const withText = note => ({...note, name: join([note.name, note.text], ': ')});
-/** For fact(), whose title says that it is done. @param {Note} note */
+/** Adapts a note for fact(), whose title already says that it is done. @param {Note} note */
 const asUndone = note => ({...note, text: note.text.replace(/^Отменяется: /, '')});
 
 /** @param {Council} council */
@@ -336,7 +336,7 @@ function walk(root, kind, from, given, division, opened) {
 
 	// ---- «Таблицы» ----
 
-	/** What the file may leave unsaid. @param {unknown} [first] */
+	/** The settings that the file may not specify. @param {unknown} [first] */
 	function settings(first) {
 		/** @type {(key: string, label: string, names: string[]) => HTMLElement} */
 		const chooser = (key, label, names) => {
@@ -348,7 +348,7 @@ function walk(root, kind, from, given, division, opened) {
 		const day = dayField(0, (d = 0) => choose('day', dayInput(d) || day.el.firstChild.value.trim() || undefined)),
 			onchange = (/** @type {{target: HTMLInputElement}} */ e) => choose('order', e.target.value.trim() || undefined);
 		Object.assign(day.el.firstChild, {value: answers.day || ''}).dataset.key = 'day';
-		// One load records one kind, so the choice holds for all its tables.
+		// One import records one kind of data, so the choice applies to all its tables.
 		const reread = (/** @type {{target: HTMLSelectElement}} */ e) =>
 			walk(fill(root), KINDS[e.target.value], from, undefined, division, sources);
 		const what = select(
@@ -460,7 +460,7 @@ function walk(root, kind, from, given, division, opened) {
 		const things = preview.counts.filter(c => c.record).map(c => `${c.what} – ${c.record}`);
 		return (kind !== KINDS.marks && join(named, ' ')) || `Записей: ${join(things, '; ')}.`;
 	}
-	// One answer for many questions of a kind.
+	// Gives one answer to many questions of the same kind.
 	function forAll() {
 		/** @type {(key: string, kinds: RegExp, value: string, text: string) => unknown} */
 		const offer = (key, kinds, value, text) => {
@@ -571,7 +571,7 @@ function walk(root, kind, from, given, division, opened) {
 		frame.show(DONE, subtitle(), h('section.result', h('h2', 'Записываем…'), bar, count));
 		try {
 			const newer = await record({...asked(), digest: preview.digest}, sent(), ({recorded, entries, load: number}) => {
-				// A load gets its number when it is recorded.
+				// An import gets its number when it is recorded.
 				preview.load = number;
 				Object.assign(bar, {max: entries, value: recorded});
 				fill(count, `Записано частей: ${recorded} из ${entries}. Страницу можно закрыть: загрузка продолжится.`);
@@ -653,7 +653,7 @@ function walk(root, kind, from, given, division, opened) {
 	/** @param {Note} note */
 	const isTaken = note => !answers[note.skip || ''];
 
-	// ---- taking a load back ----
+	// ---- undoing an import ----
 
 	/** @param {string} number */
 	function undo(number) {

@@ -24,7 +24,7 @@ function keep(list) {
 	localStorage[STORE] = JSON.stringify(list.slice(0, SAVED_MAX));
 }
 
-/** The answers with which a sheet is asked for. */
+/** The answers to send when requesting a sheet. */
 export const sheetAnswers = () => ({view: '1', markups: JSON.stringify(saved())});
 
 /**
@@ -47,7 +47,7 @@ export function saveMarkup({to_save: rest}, name, done) {
 }
 
 /**
- * The markups that fit the file, or the one that holds.
+ * Offers the saved markups that fit the file, or shows the one in use.
  * @param {Markup} markup
  * @param {{markups?: Record<string, string>}} view Remembers their names.
  * @param {Talk} talk

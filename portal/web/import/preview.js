@@ -1,4 +1,4 @@
-// The step «Проверка»: what a load would do, by name, and its questions.
+// The step «Проверка»: what an import would do, by name, and its questions.
 import {grouped} from '../lib/desk.js';
 import {button, h, join, select} from '../lib/ui.js';
 import {splitForm} from './split.js';
@@ -74,7 +74,7 @@ function tickOf({skip = '', name}, {answers, choose}) {
 /**
  * @param {Note} note
  * @param {Talk} talk
- * @param {unknown} [more] It stands behind the text.
+ * @param {unknown} [more] Shown after the text.
  */
 function lineOf(note, talk, more) {
 	const where = withoutFile(talk, note.where),
@@ -174,7 +174,7 @@ export function unreadGroup(notes, talk, isFolded) {
 }
 
 /**
- * What the bar says of the open questions. It leads to the first one.
+ * The bar's text about the open questions. It links to the first one.
  * @param {Note[]} notes
  */
 export function openQuestions(notes) {

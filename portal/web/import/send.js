@@ -42,7 +42,7 @@ const BUSY = 429,
 	BUSY_TRIES = 30;
 
 /**
- * While the portal reads other people's lists, the request is sent again.
+ * While the portal is busy with other people's lists, the request is sent again.
  * @param {string} task
  * @param {object} asked
  * @param {Source[]} sources
@@ -69,7 +69,7 @@ async function request(task, asked, sources) {
 export const ask = async (task, asked, sources = []) => read(await request(task, asked, sources));
 
 /**
- * Records what a preview has shown. It fails if the load stops halfway.
+ * Records what a preview has shown. It fails if the import stops halfway.
  * @param {object} asked As for that preview, with its digest.
  * @param {Source[]} sources
  * @param {(progress: Progress) => void} tell

@@ -15,8 +15,8 @@ import {splitForm} from './split.js';
  * @typedef {import('./sheet_grid.js').Box} Box
  * @typedef {import('./sheet_grid.js').Place & {markups?: Record<string, string>, saved?: string, isOnlyHere?: boolean, before?: Before,
  *   steps?: Step[]}} View What the person looks at.
- * @typedef {[string, string][]} Step The answers that made the markup before a gesture, in their order.
- * @typedef {{key: string, role: string, box?: Box, markup: Markup}} Before The last gesture, and the markup before it.
+ * @typedef {[string, string][]} Step The answers that made the markup before a markup edit, in their order.
+ * @typedef {{key: string, role: string, box?: Box, markup: Markup}} Before The last edit, and the markup before it.
  * @typedef {{kind: keyof ROLES, name: string, markup: Markup, sheets: Sheet[], questions: Note[], waiting?: Set<number>,
  *   repeated?: number, about?: (table: string) => string, turn: (sheet: number) => void}} Read
  *   `waiting` has the sheets with a question, and `repeated` counts the tables of this sheet that ask the same one.
@@ -24,7 +24,7 @@ import {splitForm} from './split.js';
  */
 
 const REST = {caption: 'Заголовок таблицы', none: 'Не читать'};
-/** What a person can say of cells, for each kind of file. @type {Record<string, Record<string, string>>} */
+/** The roles that a person can give to cells, for each kind of file. @type {Record<string, Record<string, string>>} */
 const ROLES = {
 	marks: {
 		value: 'Отметки',
@@ -56,7 +56,7 @@ const ROLES = {
 	teaching: {value: 'Часы', teacher: 'Учителя', subject: 'Предметы', class: 'Классы', group: 'Группы', ...REST},
 	topics: {value: 'Темы', lesson: 'Номера', hours: 'Часы', day: 'Даты', homework: 'Домашнее задание', none: REST.none}
 };
-/** The roles that only a guess gives. @type {Record<string, string>} */
+/** The roles that only layout detection assigns. @type {Record<string, string>} */
 const GUESSED = {
 	label: 'Название столбца',
 	year: 'Учебный год',
@@ -71,12 +71,12 @@ const DETAILS = ['teacher', 'room', 'group', 'week', 'weight', 'work'],
 	QUESTIONS_AT_ONCE = 3,
 	RADIOS_MAX = 5;
 
-/** Of the questions about the sheet itself. @param {Note} note */
+/** Whether a question is about the sheet itself. @param {Note} note */
 export const isOfSheet = ({key = ''}) => /^(heading|sign|split|caption-of)-/.test(key);
 /** @param {Talk['answers']} answers @returns {Step} */
 const stepOf = answers => Object.entries(answers).filter(([key]) => key.startsWith('mark-') || key === 'markup');
 
-/** A gesture may replace an earlier one, so «Отменить последнее» needs them all. @param {View} view @param {Talk['answers']} answers */
+/** An edit may replace an earlier one, so «Отменить последнее» needs all. @param {View} view @param {Talk['answers']} answers */
 const remember = (view, answers) => (view.steps = [...(view.steps || []), stepOf(answers)]);
 
 /**
@@ -92,7 +92,7 @@ function makeGesture(gesture, view, {answers, choose}) {
 	choose(gesture.key, gesture.role);
 }
 
-/** The earlier gestures stay, because they still hold for other sheets. @param {Read} read @param {View} view @param {Talk} talk */
+/** Earlier edits are kept: they still apply to other sheets. @param {Read} read @param {View} view @param {Talk} talk */
 const startAnew = ({markup}, view, talk) => makeGesture({key: `mark-${markup.view?.sheet}-all`, role: 'none', markup}, view, talk);
 
 /** @param {View} view @param {Talk} talk */
@@ -158,7 +158,7 @@ function explain(view, cell, {about}, nameOf) {
 }
 
 /**
- * What the person can say of the selected cells.
+ * The roles that the person can give to the selected cells.
  * @param {SheetView} sheet
  * @param {Read} read
  * @param {View} view
@@ -180,7 +180,7 @@ function selectionOf(sheet, read, view, talk, nameOf) {
 		isOfData = cells.some(cell => cell.role === 'value' || cell.within);
 	/** @type {(role: string, isInEach?: boolean) => void} */
 	const say = (role, isInEach = DETAILS.includes(role) || (role === 'value' && box.top > 0 && box.left > 0)) => {
-		// A row or a mark that is left out is that of one pupil, and not of all like sheets.
+		// Leaving out a row or a mark applies to one pupil, and not to all similar sheets.
 		const isHere = view.isOnlyHere || (role === 'none' && !isInEach && box.top > 0 && isOfData),
 			key = `mark-${sheet.sheet}-${isHere ? rangeOf(box) : within && isInEach ? `${within}-each` : `${rangeOf(box)}-like`}`;
 		makeGesture({key, role, box, markup: read.markup}, view, talk);
@@ -309,7 +309,7 @@ function countsOf(sheet, goTo) {
 }
 
 /**
- * A gesture also holds in like places, so the person must learn what else it has changed, or why it has changed nothing.
+ * A markup edit also applies to similar places, so show what else it changed, or why it changed nothing.
  * @param {Markup} markup
  * @param {Before} before
  * @param {(point: import('./sheet_grid.js').Point) => void} goTo

@@ -156,7 +156,7 @@ export function sheetGrid(view, place, {nameOf, asked, onselect, onenter}) {
 	let isDragging = false,
 		[captioned] = pages;
 
-	// One frame lies over the cells: a sheet has too many to change each of them.
+	// One frame is drawn over the selection, because a sheet has too many cells to restyle each one.
 	function draw() {
 		frame.hidden = !place.selection;
 		if (!place.selection) return;
@@ -254,7 +254,7 @@ export function sheetGrid(view, place, {nameOf, asked, onselect, onenter}) {
 		table,
 		frame
 	);
-	// The sizes are known only on the page, and change with the window.
+	// The sizes are known only once the table is in the document, and change with the window.
 	new ResizeObserver(draw).observe(table);
 	queueMicrotask(() => box.scrollTo(...(place.scroll || [0, 0])));
 	/** @param {Point} point */

@@ -64,7 +64,7 @@ function rowOf({key, text, count, parts, answered}, choose) {
 }
 
 /**
- * Each text of a timetable once. Those in which nothing had to be guessed are folded away.
+ * Lists each text of a timetable once. Texts that were split without guessing are folded.
  * @param {LessonText[]} texts
  * @param {Choose} choose
  */

@@ -10,7 +10,7 @@ export const FILE = 0,
 	PREVIEW = 2,
 	DONE = 3;
 const STEPS = ['Файл', 'Таблицы', 'Проверка', 'Готово'];
-/** For the kinds of files that have a markup. */
+/** The steps for the kinds of files that have a markup. */
 export const SHEET_STEPS = ['Файл', 'Лист', 'Проверка', 'Готово'];
 
 /**
@@ -66,7 +66,7 @@ export function makeFrame(root, title, steps = STEPS) {
 			const mine = ++turn;
 			fill(alert);
 			fill(busy, text);
-			// Nobody confirms what is about to change.
+			// Disable confirmation, because the preview is about to change.
 			for (const go of body.querySelectorAll('.confirm .go')) go.disabled = true;
 			try {
 				const result = await request();
@@ -107,7 +107,7 @@ async function copy(files) {
 
 /**
  * The step «Файл».
- * @param {{kind: string, hint: string, multiple: boolean, text?: string}} look `text` stands in the field for pasting.
+ * @param {{kind: string, hint: string, multiple: boolean, text?: string}} look `text` is shown in the field for pasting.
  * @param {(sources: Source[], text: string) => void} take
  * @param {(message: string) => void} refuse
  */

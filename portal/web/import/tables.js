@@ -48,12 +48,12 @@ function chooserOf({label, key, state, value = '', input, choices}, preview, {ch
 }
 
 /**
- * Leaves out many tables at once. Earlier choices for single tables end with it.
+ * Leaves out many tables at once. Earlier choices for single tables are discarded.
  * @param {Talk} talk
  * @param {Shown[]} tables
  * @param {string} key
  * @param {string | undefined} value
- * @param {string} [kept] The key of a table that is loaded all the same.
+ * @param {string} [kept] The key of a table that is imported all the same.
  */
 function chooseMany({answers, choose}, tables, key, value, kept) {
 	for (const table of tables) delete answers[table.key];
@@ -80,7 +80,7 @@ function othersOf({key, sheet, first_row: row}, {tables}, talk) {
 }
 
 /**
- * Marks and lessons are seen on their sheet, so only their sum stands here.
+ * Marks and lessons are seen on their sheet, so only their total is shown here.
  * @param {Shown} table
  * @param {number} number
  * @param {Talk} talk
@@ -149,7 +149,7 @@ function pieceOf(table, number, preview, talk) {
 }
 
 /**
- * A sheet with several tables can be left out at once. One without any is named.
+ * A sheet with several tables can be left out at once. A sheet without tables is only named.
  * @param {Sheet} sheet
  * @param {number} count Of its tables.
  * @param {Talk} talk
@@ -189,7 +189,7 @@ export function tablesStep(preview, sheets, talk) {
 		sheets.map(sheet => {
 			const own = preview.tables.filter(table => table.sheet === sheet.number),
 				{view} = preview.markup;
-			// Beside a sheet stand only its own tables, and the sheets that are not loaded.
+			// Beside a sheet, show only its own tables, and the sheets that are not imported.
 			if (view && view.sheet !== sheet.number && own.length) return false;
 			return [
 				(sheets.length > 1 || !own.length) && sheetLine(sheet, own.length, talk, sheets),
@@ -200,7 +200,7 @@ export function tablesStep(preview, sheets, talk) {
 }
 
 /**
- * What the bar says of the tables that wait for an answer, or false. It leads to the first one.
+ * The bar's text about the tables that wait for an answer, or false. It links to the first one.
  * @param {Preview} preview
  */
 export function waitingTables({tables}) {

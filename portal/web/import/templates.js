@@ -1,4 +1,4 @@
-// A flat table for each kind of file, to fill in where a school has none. Each loads without a markup.
+// A flat table for each kind of file, to fill in where a school has none. Each is imported without a markup.
 import {csv} from '../lib/table.js';
 import {button} from '../lib/ui.js';
 

@@ -7,7 +7,7 @@ import {fill, h, heads, initials, join, region, tabs} from '../lib/ui.js';
 const WEEKS = ['', 'нечётная неделя', 'чётная неделя'],
 	DAYS_AT_LEAST = 5;
 
-/** From 1 to the largest of the numbers. @param {number[]} numbers */
+/** The integers from 1 to the largest of the numbers. @param {number[]} numbers */
 const upTo = numbers => Array.from({length: Math.max(...numbers)}, (x, i) => i + 1);
 
 /** @param {Week['lessons'][number]} lesson */

@@ -26,7 +26,7 @@ const NOT_FOUND = 5;
 /** @param {Period} period */
 export const isYear = period => period.periodKind === 'PERIOD_KIND_YEAR';
 
-/** A quarter of the younger classes stands beside the half-year of the older ones. @returns {Period[][]} */
+/** A quarter of the younger classes is shown beside the half-year of the older ones. @returns {Period[][]} */
 export function periodChoices() {
 	const begun = school.periods.filter(p => p.firstDay <= today()),
 		all = begun.length ? begun : school.periods,
@@ -47,7 +47,7 @@ export function periodChoices() {
 	];
 }
 
-/** A report's numbers are signed, and an id is not. @param {string} [number] */
+/** A report's integers are signed, but an id is unsigned. @param {string} [number] */
 const idOf = number => (number ? String(BigInt.asUintN(64, BigInt(number))) : '');
 
 /** @param {Record<string, any>} row by the names of the report's columns @param {Period} period @param {string} index what has been seen */
@@ -85,7 +85,7 @@ function pageOf(row, period, index) {
 	};
 }
 
-/** One read for each period, however many classes there are. @param {Period[]} periods @returns {Promise<Page[]>} */
+/** Makes one read for each period, regardless of the number of classes. @param {Period[]} periods @returns {Promise<Page[]>} */
 export async function readPages(periods) {
 	const ofPeriods = periods.map(async (period, i) => {
 		const {

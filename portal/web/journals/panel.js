@@ -37,7 +37,7 @@ export const pageCard = (p, ...kids) =>
 		kids
 	);
 
-/** The report only counts them. The page also shows pupils who need no mark, and then it names nobody. @param {Page} p */
+/** The report only counts unmarked pupils. If the page also shows pupils who need no mark, nobody is named. @param {Page} p */
 async function unmarkedLines({page, period, unmarked}) {
 	const day = Math.min(period.lastDay, today());
 	const {pupils = [], results = []} = await call('GetPage', {page, fromDay: day, toDay: day}),
@@ -108,7 +108,7 @@ export async function pagePanel(p, screen) {
 
 /** The pages that wait for a signature, by the name of the button that signs them. @param {Page[]} pages */
 function toSign(pages) {
-	// Beside a quarter that has ended stands a half-year that has not. Its teachers must go on writing.
+	// A finished quarter may be shown beside an unfinished half-year, whose teachers must still be able to write.
 	const hasEnded = (/** @type {Page} */ p) => p.period.lastDay <= today(),
 		own = (pages.some(hasEnded) ? pages.filter(hasEnded) : pages).filter(p => maySign(p.period));
 	return {

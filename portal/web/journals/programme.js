@@ -20,7 +20,7 @@ const LINES_MAX = 12;
 const sum = (pages, key) => pages.reduce((n, p) => n + p.hours[key], 0);
 
 /**
- * A group of several grades may stand in the periods of each. Its hours count once, in that of its oldest pupils, which comes last.
+ * A group of several grades may be in the periods of each. Its hours count once, in that of its oldest pupils, which comes last.
  * @param {Page[]} pages
  */
 export const eachPageOnce = pages => [...new Map(pages.map(p => [p.page, p])).values()];

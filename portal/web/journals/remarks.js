@@ -1,4 +1,4 @@
-// Remarks about a page: what was said, what the teacher has answered, and what the office makes of it.
+// Remarks about a page: the remark, the teacher's answer, and the office's decision.
 import {addDays, dayText, today, when} from '../lib/dates.js';
 import {line, press} from '../lib/form.js';
 import {me} from '../lib/me.js';

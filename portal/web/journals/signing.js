@@ -10,11 +10,11 @@ import {maySign} from './pages.js';
 
 /** @typedef {import('./pages.js').Page} Page */
 
-// The journal opens a page for no longer.
+// The journal reopens a page for at most this many days.
 const OPEN_DAYS_MAX = 3;
 
 /**
- * Says first what it closes. What is signed is what was seen: if a page has changed since, the journal refuses.
+ * The form first says what it locks. The journal refuses to sign a page that has changed since it was shown.
  * @param {Page[]} pages @param {() => unknown} then @param {() => unknown} back
  */
 export function signForm(pages, then, back) {

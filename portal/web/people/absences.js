@@ -13,7 +13,7 @@ import {ABSENCE_REASON} from '../lib/words.js';
 /** @type {Record<string, {name: string}>} */
 const REASONS = ABSENCE_REASON;
 const QUICK = {ABSENCE_REASON_ILLNESS: 'Болеет', ABSENCE_REASON_VALID: 'Уважительная', ABSENCE_REASON_NOT_VALID: 'Без причины'};
-// The secretary reads no diary, so she sees the reasons of so many days instead.
+// The secretary reads no diary, so she sees the reasons of this many days instead.
 const DAYS_BACK = 28;
 
 /** @type {(pupil: string, fromDay: number, toDay: number, absenceReason: string, document?: string) => unknown[]} */
@@ -22,7 +22,7 @@ const excuse = (pupil, fromDay, toDay, absenceReason, document) => [
 	excuseEvent({pupil, fromDay, toDay, absenceReason, document})
 ];
 
-/** What form() needs for any days, also those to come. @param {string} pupil */
+/** The options for form(), to excuse any days, including future ones. @param {string} pupil */
 export function excuseForm(pupil) {
 	const [from, to] = daySpan(today(), today()),
 		reasons = choice(Object.entries(REASONS).map(([code, {name}]) => [code, name]));
@@ -33,7 +33,7 @@ export function excuseForm(pupil) {
 	};
 }
 
-/** School days in a row with one reason are one absence. @param {Api.GetDiaryResponse} diary @returns {Absence[]} */
+/** School days in a row with the same reason are one absence. @param {Api.GetDiaryResponse} diary @returns {Absence[]} */
 export function absencesIn({lessons = [], missedDays = []}) {
 	/** @type {Absence[]} */
 	const all = [];

@@ -1,4 +1,4 @@
-// All that the present role can do with a person, in groups.
+// The actions that the current role can take on a person, in groups.
 import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {classOf as schoolClass, me} from '../lib/me.js';
 import {mayExcuse} from '../lib/reported.js';

@@ -28,7 +28,7 @@ const CLOSES =
 export const phoneLink = phone => h('a.tel', {href: `tel:${fullNumber(phone)}`}, phone);
 
 /**
- * The links that hold, each with the other person. A link that begins later counts, so that the office can take it back.
+ * The links in force, each with the other person. A link that begins later counts, so that the office can take it back.
  * @param {Api.Person} p as GetPerson gives him with his family @param {import('./names.js').Fact[]} facts
  * @returns {Promise<Kin[]>}
  */
@@ -38,7 +38,7 @@ export async function readKin({person, guardians = []}, facts) {
 		const link = guardianLinked || guardianUnlinked;
 		if (link) links[guardianLinked ? 'set' : 'delete'](link.guardian === person ? link.pupil : link.guardian, link);
 	}
-	/** Today's guardians have come with the pupil. Children and later guardians have not. @param {string} id */
+	/** The current guardians came in the answer about the pupil. Children and future guardians did not. @param {string} id */
 	async function read(id) {
 		const known = guardians.find(g => g.person === id);
 		if (known) return known;
@@ -50,13 +50,13 @@ export async function readKin({person, guardians = []}, facts) {
 	return all.filter(link => link.other);
 }
 
-/** A parent is one person, however many children he has. @param {Shown} shown */
+/** A parent has one record, regardless of the number of children. @param {Shown} shown */
 function addParent({p, kin, reread}) {
 	const input = words(200, {'aria-label': 'Добавить родителя', placeholder: 'Фамилия Имя Отчество родителя'}),
 		known = h('ul.twins');
 	/** @param {string} guardian @param {Api.NewEvent[]} made */
 	function link(guardian, ...made) {
-		// A second link would lift his restriction.
+		// A second link would lift the parent's restriction.
 		if (kin.some(one => one.guardian === guardian && one.pupil === p.person)) throw Error('Этот человек уже есть в списке родителей.');
 		return ['Родитель', ...made, {guardianLinked: {guardian, pupil: p.person, guardianKind: 'GUARDIAN_KIND_PARENT'}}];
 	}
@@ -136,7 +136,7 @@ export function familySection(shown) {
 			writes && letter('Написать семье', {pupils: [p.person]}, fullName(p))
 		);
 	}
-	// Keeping the families is the secretary's daily work.
+	// Maintaining family data is the secretary's daily work.
 	draw(isOffice && (me.role === 'ROLE_SECRETARY' || !kin.length));
 	return (isChild || kin.length > 0) && box;
 }

@@ -18,7 +18,7 @@ const born = p => p.birthDate && `${dayInput(birthDay(p))}\u00a0г.\u00a0р.`;
 /** @param {Person} p */
 const isPupil = p => p.grants?.some(g => g.role === 'ROLE_PUPIL');
 /**
- * A pupil is not offered as the double of an adult. Who has no role today may be either.
+ * A pupil is not offered as a duplicate of an adult. A person without a role today may be either.
  * @param {Person} a
  * @param {Person} b
  */
@@ -153,7 +153,7 @@ export function merge(p, card) {
 	/** @param {Error} error */
 	const fail = error => fill(problem, error.message);
 	/**
-	 * The card that is in a class, or has a role, is mostly the one to keep.
+	 * The card that is in a class, or has a role, is usually the one to keep.
 	 * @param {Person} other
 	 */
 	const choose = other => (!p.grants && other.grants ? preview(other, p, card) : preview(p, other, card));
@@ -168,7 +168,7 @@ export function merge(p, card) {
 		const surname = input.value.trim();
 		/** @type {{persons?: Person[]}} */
 		const {persons = []} = surname ? await call('ListPersons', {surname, limit: 100}) : {};
-		// Those with the same given name are most likely the double.
+		// Those with the same given name are most likely the duplicate.
 		const others = persons
 				.filter(x => x.person !== p.person && mayBeOne(p, x))
 				.sort((a, b) => +(b.givenName === p.givenName) - +(a.givenName === p.givenName)),

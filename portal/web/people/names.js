@@ -13,14 +13,14 @@ let ahead = [];
 /** The names of the classes of other years, as far as a screen has needed them. @type {Map<string | undefined, string>} */
 const ofOtherYears = new Map();
 
-/** A year that is open takes pupils before it begins. */
+/** An opened year accepts pupils before it begins. */
 export async function readClassesAhead() {
 	const year = school.years.find(y => y.firstDay > today()),
 		{facts = []} = year ? await call('GetSchool', {year: year.year}) : {},
 		classes = classList(facts.flatMap(f => f.event.classFormed || []));
 	ahead = year ? classes.map(c => ({...c, name: `${c.name}, ${year.label}`, firstDay: year.firstDay})) : [];
 }
-/** Lets className() know these classes. @param {(string | undefined)[]} ids */
+/** Reads these classes, so that className() can name them. @param {(string | undefined)[]} ids */
 export async function readClasses(ids) {
 	for (const {year, label} of [...school.years].reverse())
 		if (ids.some(id => id && !schoolClass(id).name && !ofOtherYears.has(id)))
@@ -30,14 +30,14 @@ export async function readClasses(ids) {
 const aheadOf = id => ahead.find(c => c.classId === id);
 /** @param {string | undefined} id @returns {string} */
 export const className = id => schoolClass(id).name || aheadOf(id)?.name || ofOtherYears.get(id) || 'класс другого года';
-/** The classes that take pupils. A year that is over takes nobody any more. */
+/** The classes that accept pupils. A year that is over accepts nobody. */
 export const takePupils = () => [
 	...(ahead.length && school.year.lastDay < today() ? [] : school.classes.filter(c => !aheadOf(c.classId))),
 	...ahead
 ];
 
 /**
- * Whoever chooses a class of the next year means its first day.
+ * Choosing a class of the next year implies that year's first day.
  * @param {HTMLSelectElement} classField
  * @param {{day: number, set: (day: number) => void}} from
  */
@@ -60,7 +60,7 @@ export function what(p) {
 }
 /** @param {{birthDate?: string}} p */
 export const birthText = p => (p.birthDate || '').split('-').reverse().join('.');
-/** Two may have one name, and then the children say who it is. @param {Api.Person} p */
+/** Two people may have the same name. Their children then tell them apart. @param {Api.Person} p */
 export async function told(p) {
 	const grants = (p.grants || []).filter(g => +g.pupil),
 		children = await Promise.all(grants.map(g => call('GetPerson', {person: g.pupil})));
@@ -76,7 +76,7 @@ export const personLink = (person, text) => h('a', {href: `#/person/${person}`},
 
 /** @type {unknown} */
 let note = '';
-/** What the next screen of people says of an entry that has led to it. @param {unknown} text */
+/** Leaves a note about an entry, for the next screen of people to show. @param {unknown} text */
 export function leaveNote(text) {
 	note = text;
 }

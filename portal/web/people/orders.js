@@ -39,7 +39,7 @@ const isOfSubject = kind => kind === 'individualPlanSet' || kind === 'exemptionS
 /** The class that a pupil leaves by this fact. @param {Fact} fact */
 const classLeft = ({pupilMoved, pupilLeft}) => pupilMoved?.fromClass || pupilLeft?.classId;
 
-/** Orders are the whole office's. The founder alone dismisses a head. @param {string} kind @param {Order} order */
+/** Anybody in the office may end an order. Only the founder dismisses a head. @param {string} kind @param {Order} order */
 function mayEnd(kind, {role}) {
 	if (role === 'ROLE_HEAD' || me.role === 'ROLE_CLASS_TEACHER') return false;
 	if (kind === 'roleGranted' || kind === 'actingHeadAppointed') return me.role === 'ROLE_HEAD';
@@ -47,7 +47,7 @@ function mayEnd(kind, {role}) {
 	return kind !== 'marksBrought' || me.level >= LEVEL_OF_SIGNATURES || me.role === 'ROLE_SECRETARY';
 }
 
-/** The event after which a fact holds until this day. What would have no day at all is taken back. @param {Fact} fact */
+/** The event that ends a fact on this day. A fact left without days is voided. @param {Fact} fact */
 function ending({ref, event, parts = [], partStates}, lastDay = 0) {
 	const kind = kindOf({event}),
 		{fromDay = 0, documentPart, ...of} = orderOf({event});
@@ -57,7 +57,7 @@ function ending({ref, event, parts = [], partStates}, lastDay = 0) {
 	return {day: event.day, replaces: ref, [kind]: {...of, fromDay, toDay: lastDay, documentPart: paper}};
 }
 
-/** One entry may say the same of many subjects, and ends as a whole. @param {Shown} shown @returns {Listed[][]} */
+/** One entry may cover many subjects, and is ended as a whole. @param {Shown} shown @returns {Listed[][]} */
 function ordersOf({facts, stays, posts}) {
 	/** @type {Record<string, Listed[]>} */
 	const orders = {};
@@ -65,7 +65,7 @@ function ordersOf({facts, stays, posts}) {
 	for (const f of facts) {
 		const kind = kindOf(f),
 			span = spans.get(refKey(f.ref)) || orderOf(f),
-			// An order about a class stays on the page after the stay has ended.
+			// An order about a class is still shown after the enrolment period has ended.
 			until = (kind !== 'pupilEnrolled' && kind !== 'pupilMoved' && span.toDay) || Infinity,
 			// A plan or an exemption that is over still shapes the pages of its year, and may have been a mistake.
 			isShown = until >= today() || (isOfSubject(kind) && until >= school.year?.firstDay);

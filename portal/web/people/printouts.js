@@ -1,4 +1,4 @@
-// The papers of one pupil.
+// The printouts of one pupil.
 import {alert} from '../lib/form.js';
 import {paper, school} from '../lib/me.js';
 import {button, fill, h} from '../lib/ui.js';

@@ -1,4 +1,4 @@
-// Mistakes in the lists, mended on a card: a name, a date of birth, a telephone, a person too many, and the name of a class.
+// Corrects mistakes on a person's card: a name, a date of birth, a telephone, a person added in error, and the name of a class.
 import {LEVEL_OF_FAMILIES, LEVEL_OF_PROMISES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {button, fullName, h, words} from '../lib/ui.js';
 import {dayInput, parseDay, today} from '../lib/dates.js';
@@ -11,7 +11,7 @@ import {readPhone} from '../lib/phone.js';
  * @typedef {Api.Person} Person
  */
 /**
- * @typedef {object} Card What a repair needs of the card on which it stands.
+ * @typedef {object} Card What a repair needs of the card that shows it.
  * @property {(...kids: any[]) => void} put Shows this form.
  * @property {() => void} back Takes the form away.
  * @property {(person: string, note?: string) => Promise<void>} open Reads this person's card anew.
@@ -96,7 +96,7 @@ function hideFormerName(p, card) {
  */
 function readBirthDate(text) {
 	if (!text) return '';
-	// A short year could be a child's or a grandmother's.
+	// A two-digit year is ambiguous: it could be a child's or a grandmother's.
 	const day = /\d{4}\.?$/.test(text) ? parseDay(text) : 0;
 	if (!day) throw Error('Напишите дату с полным годом: 07.03.2015');
 	if (day > today() || day < OLDEST_YEAR * 10000) throw Error('Проверьте год рождения.');

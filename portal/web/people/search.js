@@ -1,4 +1,4 @@
-// What the field in the bar finds: pupils, also by a parent's name, then the staff and the parents themselves.
+// The search field in the bar. It finds pupils, also by a parent's name, then the staff and the parents themselves.
 import {answerOf} from '../lib/api.js';
 import {ofDay} from '../lib/me.js';
 import {fill, fullName, h, join} from '../lib/ui.js';
@@ -6,7 +6,7 @@ import {className, classOf, readClasses, stayText, what} from './names.js';
 
 const FOUND_MAX = 100,
 	SHOWN_MAX = 7,
-	// The journal records each search, so one waits for a pause in the typing.
+	// The journal records each search, so a search waits for a pause in the typing.
 	PAUSE_MS = 200;
 const menu = h('div.menu', {hidden: true});
 /** @type {HTMLInputElement} */
@@ -44,7 +44,7 @@ const group = (title, some) =>
 async function find(surname) {
 	const {body} = await answerOf('ListPersons', {surname, withFamily: true, limit: FOUND_MAX, ...ofDay()}),
 		all = body.persons || [],
-		// Who is called so himself comes before a child who is found by a parent, and both before those who have left.
+		// A match by own name comes before a child found by a parent's name, and both come before people who have left.
 		rank = (/** @type {Api.Person} */ p) => 2 * +!classOf(p) + +!fullName(p).toLowerCase().startsWith(surname.toLowerCase()),
 		pupils = all.filter(isPupil).sort((a, b) => rank(a) - rank(b)),
 		adults = all.filter(p => !isPupil(p));
@@ -61,7 +61,7 @@ async function find(surname) {
 }
 
 const typed = () => input.value.trim().replace(/\s+/g, ' ');
-/** @returns {Promise<boolean>} whether the menu is about what stands in the field now */
+/** @returns {Promise<boolean>} whether the menu is about the current text of the field */
 async function draw() {
 	const text = typed();
 	if (text && text !== shownFor) {
@@ -85,7 +85,7 @@ function close() {
 function key(e) {
 	const stops = [input, ...menu.querySelectorAll('a')],
 		step = {ArrowDown: 1, ArrowUp: -1}[e.key],
-		// Enter in the field opens the first one, so the arrow goes on to the second.
+		// Enter in the field opens the first result, so the arrow goes on to the second.
 		at = Math.max(stops.indexOf(e.target), +(step === 1 && stops.length > 2));
 	if (e.key === 'Escape') close();
 	if (!step || menu.hidden) return;

@@ -1,4 +1,4 @@
-// What is done with the ticked pupils of a class. Each form makes one entry, so either all are moved or nobody is.
+// The actions on the ticked pupils of a class. Each form makes one entry, so either all are moved or nobody is.
 import {shiftOn} from '../lib/bells.js';
 import {persons} from '../lib/api.js';
 import {dayText, today} from '../lib/dates.js';

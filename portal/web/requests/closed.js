@@ -1,4 +1,4 @@
-// Answered requests, acts of destruction, and blocks that were lifted.
+// Answered requests, erasure records, and blocks that were lifted.
 import {form} from '../lib/form.js';
 import {richText} from '../lib/text.js';
 import {h} from '../lib/ui.js';

@@ -1,4 +1,4 @@
-// What a block covers, in words.
+// Describes in words what a processing block covers.
 import {call} from '../lib/api.js';
 import {me} from '../lib/me.js';
 import {join, many} from '../lib/ui.js';
@@ -41,7 +41,7 @@ const NOUNS = {
 };
 
 /**
- * The node reads all texts of the school for each of these, so they are asked for one after another.
+ * The node reads all texts of the school for each block, so the blocks are counted one after another.
  * @param {({blocked: Api.EventRef} | {proposed: Api.Sent<Api.TextsBlocked>})[]} blocks
  * @returns {Promise<Counted>} without the texts that earlier acts have erased
  */
@@ -72,12 +72,12 @@ export function countsText(counts) {
 		const sum = total(counts.filter(c => nounOf(c) === noun));
 		return sum > 0 && many(sum, ...noun);
 	});
-	// Nobody thinks of a name as of four texts.
+	// A name counts as one item, although it is stored as four texts.
 	const name = total(counts.filter(c => c.category === NAME)) > 0 && 'имя и дата рождения';
 	return join([...phrases, name]) || 'таких текстов нет';
 }
 
-/** What no act can take. @param {Counted} counted */
+/** Describes the texts that no erasure can remove. @param {Counted} counted */
 export function keptText({shared, inDrafts, missed}) {
 	const more = (/** @type {number} */ n, /** @type {string} */ why) => (n > 0 ? ` Ещё ${many(n, 'текст', 'текста', 'текстов')} ${why}.` : '');
 	return (
@@ -88,7 +88,7 @@ export function keptText({shared, inDrafts, missed}) {
 }
 
 /**
- * What no block of these takes.
+ * Describes what none of these blocks covers.
  * @param {{categories?: string[]}[]} blocks
  * @param {boolean} isPupil false: the person may be a guardian or of the staff, who have no marks
  */

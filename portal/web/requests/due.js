@@ -11,7 +11,7 @@ import {card, facts} from './parts.js';
 
 /** @typedef {Record<string, any>} Row by the titles of the report's columns */
 
-// The rows of one entry get one act number, and each row has its own sheets in that act.
+// The rows of one entry share the number of one erasure record, and each row has its own sheets in it.
 const AT_ONCE = 50;
 
 /** @param {string} hex */

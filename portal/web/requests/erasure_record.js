@@ -1,4 +1,4 @@
-// The act of destruction and the extract from the log, for print. The nodes write their words.
+// The erasure record and the extract from the log, for print. The nodes write their words.
 import {button, h} from '../lib/ui.js';
 import {readCases} from './lists.js';
 import {readAct} from './steps.js';
@@ -52,7 +52,7 @@ export default async function act(index, event) {
 				? 'Пустые строки заполните от руки. Храните акт с выгрузкой три года.'
 				: h('span.warn', 'Очищены ещё не все серверы, поэтому это только проект акта. Не подписывайте его.')
 		),
-		// The sheets have no name, and an act may be about a whole family. Like all buttons, these lines are not printed.
+		// The sheets have no name, and an erasure may cover a whole family. Like all buttons, these lines are not printed.
 		one.map(({block, personName}) => personName && h('p.buttons', `Учётный номер ${block.person} – ${personName}`)),
 		acts.flatMap(x => x.sheets || []).map(paper)
 	];

@@ -4,7 +4,7 @@ import {me} from '../lib/me.js';
 import {save} from '../lib/table.js';
 import {button, fill, h} from '../lib/ui.js';
 
-// The node reads all the school's years for it.
+// The node reads all the school's years to make the file.
 const PATIENCE_MS = 10 * 60000;
 
 /**

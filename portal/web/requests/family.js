@@ -10,7 +10,7 @@ import {fullName} from '../lib/ui.js';
 /** @param {string} person @returns {Promise<Known>} */
 const read = person => call('GetPerson', {person});
 
-/** The links that hold: of two people the newest event counts. @param {Known} known @returns {Link[]} */
+/** The links in force. For each pair of people, the newest event counts. @param {Known} known @returns {Link[]} */
 function linksOf({facts = []}) {
 	const links = new Map();
 	for (const {guardianLinked, guardianUnlinked} of facts.map(fact => fact.event)) {

@@ -44,7 +44,7 @@ function photosOf({entryId}, works, isQuiet) {
 	return [h('p', `${work.subjectName}, задано ${dayText(work.day)}`), h('ul.files', files.map(file => sentFile(file, {isQuiet})))];
 }
 /**
- * The head may not read every text that he may block. The photos of a work are one entry, and are hidden together.
+ * The head may block texts that he may not read. The photos of a work are one entry, and are hidden together.
  * @param {string} person @param {Text[]} texts
  * @param {boolean} isList Each has a link, and a photo waits for a press, because «Кто читал» shows each opening.
  */
@@ -69,7 +69,7 @@ function noteList(person, {counts, newest}) {
 	return notes.length > 0 && el;
 }
 
-/** A tick for each category. @param {Subject} subject @param {Set<string>} waiting */
+/** A checkbox for each category. @param {Subject} subject @param {Set<string>} waiting */
 async function ticksOf({person, name, chosen = []}, waiting) {
 	const categories = Object.keys(CATEGORY),
 		counted = await count([{proposed: {person, categories}}]),
@@ -128,7 +128,7 @@ export const hideForm = (subjects, {request, then, back}) =>
 
 /**
  * The screen for one comment, message or handed-in work.
- * @param {string} id of its entry, as it stands in the address
+ * @param {string} id of its entry, as it appears in the address
  * @param {string} person whom it is about: one entry may have comments for a whole class. Empty: anybody.
  */
 export async function oneText(id, person) {

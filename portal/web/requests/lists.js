@@ -1,4 +1,4 @@
-// Requests, blocks and acts as the journal lists them. proto/zhurnal/v1/erasure_lists.proto explains the fields.
+// Requests, blocks and erasures as the journal lists them. proto/zhurnal/v1/erasure_lists.proto explains the fields.
 import {call} from '../lib/api.js';
 import {grouped} from '../lib/desk.js';
 import {me} from '../lib/me.js';
@@ -33,7 +33,7 @@ async function readAll(method, listOf) {
 	return all;
 }
 
-/** The newest is first. @returns {Promise<Request[]>} */
+/** The newest request comes first. @returns {Promise<Request[]>} */
 export const readRequests = () => readAll('ListRequests', answer => answer.requests);
 
 /** The people whose names the head needs for an answer. @returns {Promise<Set<string>>} */
@@ -45,7 +45,7 @@ export async function readWaiting() {
 /** Only a pupil has a class, or a guardian who asks for him. @param {Request} request */
 export const isAboutPupil = ({person, className, requester = person}) => !!className || requester !== person;
 
-/** For a badge. Without an answer there is none. @returns {Promise<number>} */
+/** Counts the open requests for a badge. If the read gets no answer, there is no badge. @returns {Promise<number>} */
 export async function countOpen() {
 	/** @type {Partial<Api.ListRequestsResponse>} */
 	const {requests = []} = await call('ListRequests', {onlyOpen: true, actor: {role: me.role}}).catch(() => ({}));
@@ -58,7 +58,7 @@ export function casesOf(erasures) {
 	return cases.map(list => list.sort((a, b) => a.blocked.ref.event - b.blocked.ref.event));
 }
 
-/** The newest is first. */
+/** The newest case comes first. */
 export const readCases = async () => casesOf(await readAll('ListErasures', answer => answer.erasures));
 
 /** @param {Case} one @param {Request} request */
@@ -72,5 +72,5 @@ export function nextDue(request, cases) {
 	return (!hasAct && request.actDueDay) || request.dueDay;
 }
 
-/** The event that takes another one back. @param {Api.Recording} recording */
+/** The event that voids another event. @param {Api.Recording} recording */
 export const takingBack = ({ref, eventDay}) => ({day: eventDay, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}});

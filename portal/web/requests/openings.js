@@ -22,7 +22,7 @@ export function openings(asked, timeText, missing) {
 		/** @type {HTMLElement} */
 		const el = h('p', button(text, load, 'button.small'));
 		async function load() {
-			// The button goes, so the keyboard stays in this box.
+			// The button is removed, so keep the keyboard focus in this box.
 			box.focus({preventScroll: true});
 			fill(el, h('span.dim', 'Спрашиваем серверы…'));
 			try {

@@ -23,7 +23,7 @@ export const facts = rows =>
 	);
 
 /**
- * Buttons, and in their place the form of the one that was pressed.
+ * Shows buttons, and replaces them with the form of the one that is pressed.
  * @param {Record<string, false | ((back: () => void) => HTMLElement)>} forms by the texts of their buttons
  * @param {...unknown} before further buttons
  */
@@ -36,7 +36,7 @@ export function opener(forms, ...before) {
 			/** @type {HTMLElement[]} */ ([...box.querySelectorAll('button')]).find(x => x.dataset.opens === text)?.focus();
 		};
 		fill(box, make(back));
-		// Not its first field: a phone's keyboard would cover what has to be read first.
+		// Focus the box, and not its first field: a phone's keyboard would cover what has to be read first.
 		box.focus();
 	}
 	function close() {

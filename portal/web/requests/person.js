@@ -14,7 +14,7 @@ import {card, facts, opener} from './parts.js';
 import readers from './readers.js';
 
 const FOUND_AT_MOST = 20;
-// What the paper asks for, as the event says it.
+// What the written request asks for, by its name in the event.
 const WISHES = {
 	'Показать данные': {requestKind: SEE},
 	'Удалить данные: согласие отозвано': {requestKind: ERASE, reason: 'ERASURE_REASON_WITHDRAWN'},

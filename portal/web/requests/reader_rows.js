@@ -19,7 +19,7 @@ const CALLERS = {
 const ROLES = ROLE;
 const FAMILY = ['ROLE_GUARDIAN', 'ROLE_PUPIL'];
 const TEACHERS = ['ROLE_SUBJECT_TEACHER', 'ROLE_SUBSTITUTE'];
-// What a teacher opens for every lesson. Whoever has read more gets a row of his or her own.
+// The calls that a teacher makes for every lesson. A person who has read more gets a separate row.
 const USUAL = new Set(['GetPage', 'GetControl', 'GetHistory', 'WatchChanges'].map(call => CALLS[call]));
 
 // Refusals come first, because the head looks for them.
@@ -44,7 +44,7 @@ export function rowsOf(reads) {
 	const rows = new Map();
 	for (const read of reads) {
 		const isRefused = read.status === 'PERMISSION_DENIED';
-		// A wrong request has got nothing, and nobody has forbidden it.
+		// An invalid request returned no data, and is not a refusal either.
 		if (!isRefused && read.status !== 'OK') continue;
 		const [key, empty] = rowOf(read, isRefused),
 			row = rows.get(key) ?? empty,
@@ -64,7 +64,7 @@ export function rowsOf(reads) {
 
 /** @param {Read} read @returns {Pick<Row, 'who' | 'note'>} */
 export const readerOf = read => rowOf(read, false)[1];
-/** Somebody has got a photo or a file. @param {Read} read */
+/** Whether the read delivered a photo or a file. @param {Read} read */
 export const isOpening = read => read.call === 'GetFile' && read.status === 'OK';
 /** @param {Row} row */
 export const isTeacher = row => row.rank === RANK.teacher;

@@ -8,7 +8,7 @@ import {isOpening, isTeacher, rowsOf} from './reader_rows.js';
 
 /** @typedef {import('./reader_rows.js').Row} Row */
 
-// So many teachers are shown as one row, until the head asks for their names.
+// This many teachers are shown as one row, until the head asks for their names.
 const FOLDED = 3;
 const PERIODS = [
 	['month', 'за 30 дней'],
@@ -43,7 +43,7 @@ function folded(teachers) {
 	const unfold = () => {
 		const lines = teachers.map(row => line(row));
 		el.replaceWith(...lines);
-		// The button is gone, so the keyboard goes on from the first name.
+		// The button is gone, so the keyboard focus moves to the first name.
 		lines[0].tabIndex = -1;
 		lines[0].focus();
 	};

@@ -20,7 +20,7 @@ import {SERVERS_AHEAD, caseFacts, caseSteps, step} from './steps.js';
  */
 
 const ANSWER_LENGTH = 2000;
-// A message has a badge, and goes out as a notice. Its text names no child, because it is erased with the guardian.
+// A message has a badge, and goes out as a notification. Its text names no child, because it is erased with the guardian.
 const LETTER =
 	'Школа ответила на ваш запрос о данных. Ответы о ваших данных и о данных детей – в меню, в разделе «Данные ребёнка». ' +
 	'Если этого раздела у вас нет, получите ответ у директора.';
@@ -32,7 +32,7 @@ export const requestTitle = ({requestKind, personName, className}) =>
 const isOnPaper = ({asked, requester}) => asked.author !== requester;
 /** @param {Request} request */
 export const requesterOf = ({requester, requesterName}) => requesterName || (requester ? 'имя скрыто' : 'не указан');
-/** For whom the head makes the file. @param {Request} request */
+/** The guardian for whom the head makes the file. @param {Request} request */
 export const guardianOf = ({person, requester}) => (requester === person ? undefined : requester);
 
 /**
@@ -54,7 +54,7 @@ const answerForm =
 				{requestAnswered: {request: request.asked.ref, outcome, textPart: about(request.requester || request.person, said)}}
 			];
 		}
-		// The answer stands, whether or not the journal takes a message for this person.
+		// The answer remains recorded, whether or not the journal accepts a message for this person.
 		async function then() {
 			// The journal takes no letter about a pupil who has left the school.
 			const {requester, person, className} = request,

@@ -1,4 +1,4 @@
-// From a block to its act: the 72 hours, lifting or erasing, and the servers that are still missing.
+// The steps from a block to its erasure record: the 72 hours, lifting or erasing, and the servers that are still missing.
 import {send} from '../lib/api.js';
 import {now, when} from '../lib/dates.js';
 import {form} from '../lib/form.js';
@@ -15,9 +15,9 @@ import {card, facts, later, opener, whose} from './parts.js';
 
 // Each count reads the school's whole log. More blocks than these are counted only if the head asks.
 const COUNTED_AT_ONCE = 3;
-// The journal takes 100 bytes, and a Russian letter has two.
+// The journal accepts 100 bytes, and a Russian letter takes two.
 const ACT_NUMBER_LENGTH = 30;
-// The screens and the act write these words before the number themselves.
+// The screens and the erasure record write these words before the number themselves.
 const BEFORE_NUMBER = /^(акт(?=[\s№])\s*)?(№\s*)?/i;
 /** @type {Record<string, string>} */
 const OBSTACLE = {
@@ -43,7 +43,7 @@ function covered(one) {
 			later('Считаем тексты…', async () => {
 				const counted = await count(one.map(x => ({blocked: x.blocked.ref}))),
 					{counts} = counted;
-				// Each block is counted by itself. Only an act gives a text to the first block that covers it.
+				// Each block is counted separately. Only an erasure record assigns a text to the first block that covers it.
 				const mayRepeat = !one[0].erased && one.filter(x => x.block.categories?.includes(NOTE)).length > 1;
 				return [`${countsText(counts)}.`, keptText(counted), mayRepeat && ' Текст о двух людях сосчитан здесь дважды.'];
 			});
@@ -112,7 +112,7 @@ function eraseStep(one, redraw) {
 	);
 }
 
-/** Acts of one entry are complete at the same time, so the first one answers for all. @param {Case} one */
+/** The erasures of one entry complete together, so the first one represents all. @param {Case} one */
 function serversStep([first]) {
 	const li = step(
 		'now',
@@ -164,7 +164,7 @@ export function caseSteps(one, redraw, answer) {
 	);
 }
 
-/** Blocks that no open request has. @param {Case} one @param {Redraw} redraw */
+/** The card of blocks that belong to no open request. @param {Case} one @param {Redraw} redraw */
 export function caseCard(one, redraw) {
 	const done = one[0].erased ? 'Уничтожено' : 'Скрыто',
 		isFormer = isOfFormerName(one);

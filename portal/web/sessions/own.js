@@ -17,11 +17,11 @@ import {eventWords, eventsOf, sessionRow, spanOf, startOf} from './rows.js';
  * @typedef {Api.SessionSummary & {open?: Open}} Session
  */
 
-// So many sessions that she has not seen show their events at once. A long one would push the others off the screen.
+// This many unseen sessions show their events at once. A long one would push the others off the screen.
 const UNFOLDED = 3;
 const UNFOLDED_ENTRIES = 30;
 
-/** The role in which she says «Это не я». Nothing: the journal keeps no sessions of this person. */
+/** The role in which the user says «Это не я». Falsy if the journal keeps no sessions of this person. */
 export const staffRole = () => me.level >= LEVEL_OF_SECOND_YEAR && me.roles.find(role => !/GUARDIAN|PUPIL/.test(role));
 
 /** Each portal lists the sessions that it has seen. The one that has seen a session last describes it. @param {{sessions?: Open[]}[]} lists */
@@ -40,7 +40,7 @@ function joined(open, recorded) {
 		(a, b) => +(b.session === me.session) - +(a.session === me.session) || startOf(b) - startOf(a)
 	);
 }
-/** Each portal that knows the session is told, or it would learn of the end only within a minute. @param {string} id */
+/** Tell each portal that knows the session. Otherwise it could take a minute to learn of the end. @param {string} id */
 async function closeEverywhere(id) {
 	const {answers} = await askEach('GET', 'sessions'),
 		knowing = answers.filter(({body}) => body.sessions.some((/** @type {Open} */ s) => s.id === id)).map(({at}) => at),
@@ -48,7 +48,7 @@ async function closeEverywhere(id) {
 	if (!closed.answers.length) await session.close(id);
 }
 
-/** A session that she has left open has her own entries first. @param {Session} s */
+/** If the user left a session open, its first entries are her own. @param {Session} s */
 async function firstForeign(s) {
 	const events = s.entries > 1 ? await eventsOf(s, me.person).catch(() => []) : [],
 		text = (/** @type {Api.SessionEvent} */ e) => join([when(+e.recordedAtMs), h('p', eventWords(e).changes).textContent || eventWords(e).title], ' – '),
@@ -62,7 +62,7 @@ export async function askToDisown(s, then) {
 		const entriesDisowned = s.session
 			? {session: s.session, fromIndex: from?.value || '0'}
 			: {fromIndex: from?.value || s.firstIndex, toIndex: s.lastIndex};
-		// Not through the queue: she must know at once that the session has ended.
+		// Bypass the queue: the user must know at once that the session has ended.
 		await send('JournalService/Append', makeEntry({role: staffRole(), events: [{entriesDisowned}]}).text).catch(error => {
 			throw error.offline ? Error('Нет связи со школой. Попробуйте ещё раз.') : error;
 		});
@@ -119,7 +119,7 @@ export default function ownSessions(askForPassword) {
 				acts = [
 					s.open && !isThis && small('Закрыть вход', () => closeEverywhere(s.session).then(() => draw())),
 					isInQuestion(s) && small('Это я', agree),
-					// Somebody else may have said it of a part, so the button stays.
+					// Somebody else may have said «Это не я» of a part of the session, so the button stays.
 					staffRole() && (!isThis || s.entries > 0) && small('Это не я', () => askToDisown(s, afterDisowning))
 				];
 			return sessionRow(s, {person: me.person, notes, acts, isOpen: s.disowned || unfolded.includes(s), hasWork: !!staffRole()});

@@ -5,7 +5,7 @@ import {me} from '../lib/me.js';
 import {storeName} from '../lib/place.js';
 
 const name = () => storeName(`recognised-${me.person}`);
-/** When she recognised each one, by its number. @returns {Record<string, number>} */
+/** When the user recognised each device, by the device's number. @returns {Record<string, number>} */
 const read = () => JSON.parse(localStorage[name()] || '{}');
 
 /** @param {Api.SessionSummary} s a session */

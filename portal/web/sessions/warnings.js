@@ -9,7 +9,7 @@ import {isRecognised, recognise, updateRecognised} from './recognised.js';
 
 /** @typedef {Api.SessionSummary} Session */
 
-// So many questions stand at once. The next one comes with an answer.
+// This many questions are shown at once. The next one appears when one is answered.
 const QUESTIONS = 3;
 
 /** @param {string} about whose sessions */
@@ -20,9 +20,9 @@ const seenMs = about => +localStorage[seenName(about)] || 0;
 const newsMs = s => Number(s.unfinished ? s.beganAtMs : s.lastAtMs) || 0;
 /** @param {Session} s */
 export const isUnseen = s => s.session !== me.session && newsMs(s) > seenMs(me.person);
-/** It has recorded on a device of which she has said nothing yet. Looking at it is no answer. @param {Session} s */
+/** The session wrote from a device that the user has not answered about. Viewing it is no answer. @param {Session} s */
 export const isInQuestion = s => s.browser && s.entries > 0 && !s.disowned && !isRecognised(s);
-/** This browser's user has had these sessions before her eyes. @param {string} about @param {Partial<Session>[]} sessions */
+/** Notes that this browser's user has seen these sessions. @param {string} about @param {Partial<Session>[]} sessions */
 export function noteSeen(about, sessions) {
 	localStorage[seenName(about)] = Math.max(0, ...sessions.map(newsMs));
 }
@@ -77,12 +77,12 @@ function ownLines(sessions, redraw) {
 		devicesLine(RECORDED, others.filter(s => !s.unfinished && isUnseen(s) && (!s.browser || s.disowned)))
 	];
 	if (lines.some(Boolean)) return lines;
-	// After 30 days a session is listed without its sign-in, and so without its device. It must not become news then.
+	// After 30 days a session is listed without its sign-in, and so without its device. It must not then be shown as new.
 	if (others.some(isUnseen)) noteSeen(me.person, others);
 	// At a shared computer a stranger has the same browser, and can press «Это я» too. Only she knows where she was, and when.
 	return !isOwn() && devicesLine('До этого входа от вашего имени записывали', others.filter(s => s.entries), false);
 }
-/** One for each colleague. It stays for as long as the journal lists it. @param {Api.Disowning[]} disownings */
+/** One line for each colleague. It is shown for as long as the journal lists the report. @param {Api.Disowning[]} disownings */
 const headLines = disownings =>
 	disownings
 		.filter((d, i) => d.person !== me.person && disownings.findIndex(x => x.person === d.person) === i)

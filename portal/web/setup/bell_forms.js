@@ -15,11 +15,11 @@ import {readWhose, voidDay} from './special_days.js';
  * @typedef {(day: number) => unknown} Then gets the day from which the recorded change applies
  */
 
-// The journal takes 80 bytes, and a Russian letter has two.
+// The journal accepts 80 bytes, and a Russian letter takes two.
 const NAME_MAX = 40;
 const INTO_SHIFT = ['', 'в первую смену', 'во вторую смену', 'в третью смену'];
 
-/** «вт–пт» @param {number[]} run of weekdays */
+/** Formats a range of weekdays: «вт–пт». @param {number[]} run of weekdays */
 export const runText = run => [...new Set([run[0], run[run.length - 1]])].map(number => WD[number % 7]).join('–');
 
 /** @param {string} text */

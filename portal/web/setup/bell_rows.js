@@ -21,7 +21,7 @@ const continues = (set, earlier) =>
 	set.name === earlier.name &&
 	school.classes.every(c => set.classIds?.includes(c.classId) || !isOwnSet(earlier, c, set.day));
 
-// Each cell of the table asks for owners. They hold until the school is read anew, or shown in another year.
+// Each cell of the table asks for owners. They are cached until the school is read anew, or shown in another year.
 let known = {of: school.of, owners: /** @type {Map<Api.EventRef, Owner>} */ (new Map())};
 /** @param {BellSet} set @returns {Owner} */
 function rowOwnerOf(set) {
@@ -39,7 +39,7 @@ function findRowOwner(set) {
 }
 /** @param {Owner} set */
 const keyOf = set => JSON.stringify(ownerOf(set));
-/** A later shift does not go by the bells of the morning. @param {BellSet | undefined} set @param {number} shift */
+/** A later shift does not use the morning bells. @param {BellSet | undefined} set @param {number} shift */
 const fits = (set, shift) =>
 	!!set && (shift < 2 || !!set.shift || !!set.classIds?.length || set.bells.length > SHIFT_LESSONS_MAX);
 

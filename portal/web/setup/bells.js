@@ -16,7 +16,7 @@ import {voidDay, whoseText} from './special_days.js';
 
 const SHIFTS = ['Вся школа', ...SHIFT_NAMES.slice(1)];
 
-/** Beside the bells of a second shift, those of the school are the first shift's. @param {Owner} owner @param {Row[]} rows */
+/** If a second shift has bells, the school's bells are titled as the first shift's. @param {Owner} owner @param {Row[]} rows */
 function titleOf({classIds, name, shift = 0}, rows) {
 	if (classIds?.length) return name || 'Свои звонки';
 	const shifts = rows.map(row => row.owner.shift);
@@ -144,7 +144,7 @@ export function bells(klass, days, may, changed) {
 			klass && [comingShifts(klass, may, then), mayShift && me.level >= LEVEL_OF_FAMILIES && shiftForm(klass, then)],
 			correction
 		);
-		// Without the answer about its lessons, the correction is not offered.
+		// Without the answer about the class's lessons, the correction is not offered.
 		if (klass && mayShift)
 			shiftCorrection(klass, then).then(
 				line => fill(correction, line),

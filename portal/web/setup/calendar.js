@@ -21,7 +21,7 @@ const KINDS = {
 	moved: ['Уроки другого дня недели', 'Так записывают рабочую субботу. День, который стал выходным, отметьте отдельно.'],
 	usual: ['Обычные уроки', 'Вернётся обычное расписание. Прошедшие дни без уроков останутся как есть.']
 };
-// The journal goes by the later entry, but the form keeps a day off when it records a distance day.
+// The journal uses the later entry, but the form keeps a day off when it records a distance day.
 const WHICH_HOLDS = 'Если у класса на один день две записи, действует та, что сделана позже, но дистант не отменяет дня без уроков.';
 const REASON_LETTERS_MAX = 100,
 	MONTH_DAYS = 31;

@@ -19,7 +19,7 @@ import {firstOf, isWaiting, READY_BY} from '../year/results.js';
  * @typedef {Omit<import('../year/ending.js').Step, 'title' | 'due'>} State
  */
 
-/** Each step's key, title and day, and what it says while it cannot begin. @type {[string, string, number, string][]} */
+/** Each step's key, title and day, and its text while the step cannot begin. @type {[string, string, number, string][]} */
 const STEPS = [
 	['calendar', 'Календарь и звонки', 816, ''],
 	['classes', 'Классы и ученики', 820, 'После календаря. Классы сохранят букву и смену'],
@@ -147,7 +147,7 @@ async function states(ending, coming, old) {
 		},
 		staff: isTaught && staffState(year, idle),
 		groups: isTaught && {...groups, links: [[groups.isDone ? 'Изменить' : 'Разделить', inYear(year.year, '#/groups')]]},
-		// A load that is recorded first would differ from the file on many pages.
+		// A teaching load that is recorded first would differ from the file on many pages.
 		timetable: isTaught || hours.isDone ? hours : {...hours, text: 'Если файл готов, загрузите его до нагрузки: он назначит учителей'},
 		codes: isTaught && codes(year, busy, guardians, newcomers),
 		plans: isTaught && plans

@@ -8,7 +8,7 @@ import {dayField, fill, h, join, select, small, words} from '../lib/ui.js';
 /** @typedef {import('./step.js').Setup} Setup */
 
 const NAME_BYTES_MAX = 510,
-	// The journal refuses a zone that begins before its entry is recorded.
+	// The journal refuses a time zone that begins before its entry is recorded.
 	LEAD_MS = 60000,
 	// A zone that begins later than this can still be replaced.
 	REPLACE_MS = 10000,
@@ -31,7 +31,7 @@ const nameFrom = day => `с ${dayInput(day)} – ${nameOn(day)}`;
 /** The later moments for which a zone is recorded. @type {(ms: number) => number[]} */
 const zonesAfter = ms => [...new Set(school.of('utcOffsetSet').map(each => +each.fromMs))].filter(from => from > ms).sort((a, b) => a - b);
 
-/** Two villages may have schools of one name, so this refuses nothing. @param {HTMLInputElement} input */
+/** Two villages may have schools of the same name, so this is only a remark. @param {HTMLInputElement} input */
 function namesakeRemark(input) {
 	if (location.pathname === '/') return null; // The portal of one school has no list of the others.
 	const remark = h('p.warn', {role: 'status'}),

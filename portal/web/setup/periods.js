@@ -34,7 +34,7 @@ const TERMS = {
 const KINDS = {QUARTER: 'четверти', TRIMESTER: 'триместры', HALF_YEAR: 'полугодия'};
 // The winter holidays, which lie within the second trimester.
 const WINTER = [1231, 10110];
-// Who ends a school gets an overall mark.
+// Pupils who finish these grades get overall marks.
 const LAST_GRADES = [9, 11];
 
 /** @type {(year: string, kind: string, number: number, days: number[], grades?: number[]) => Api.NewEvent} */
@@ -141,7 +141,7 @@ function yearForm({draw, toChecklist}) {
 	});
 }
 
-/** Says a year or a period anew. @type {(kind: string, fact: Period | import('../lib/me.js').Year) => Api.NewEvent} */
+/** Records a corrected year or period. @type {(kind: string, fact: Period | import('../lib/me.js').Year) => Api.NewEvent} */
 function correction(kind, {day, ref, ...fields}) {
 	const said = {...fields, name: undefined, short: undefined};
 	return {day, replaces: ref, correctionReason: 'CORRECTION_REASON_SLIP', [kind]: said};
@@ -176,7 +176,7 @@ function correctedPeriods(periods) {
 	const old = (/** @type {Period} */ p) => school.periods[periods.indexOf(p)],
 		changed = periods.filter(p => p.firstDay !== old(p).firstDay || p.lastDay !== old(p).lastDay);
 	if (!changed.length) throw Error('Даты не изменились.');
-	// The journal judges one event after the other, so a period gives up its days before its neighbour takes them.
+	// The journal validates one event after the other, so a period gives up its days before its neighbour takes them.
 	const inTurn = [];
 	while (changed.length) {
 		/** @type {(p: Period, q: Period) => boolean} */
@@ -233,7 +233,7 @@ function datesForm(draw) {
 	});
 }
 
-/** Exams have final marks alone. @param {() => unknown} draw */
+/** Exams have only final marks. @param {() => unknown} draw */
 function examForm(draw) {
 	const {year, lastDay: end} = school.year;
 	/** @type {(firstDay: number, lastDay: number, text: string) => unknown[]} */
@@ -255,7 +255,7 @@ function examForm(draw) {
 	return form({fields, build, then: draw});
 }
 
-/** The grades that have exams on the same days stand together. */
+/** The grades that have exams on the same days are listed together. */
 function examsText() {
 	const exams = periodsOfKind('EXAM').sort((a, b) => a.firstGrade - b.firstGrade),
 		span = (/** @type {Period} */ p) => spanText(p.firstDay, p.lastDay),

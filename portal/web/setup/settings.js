@@ -13,7 +13,7 @@ const SECTIONS = {
 	'Правила журнала': ['limits', 'kept', 'name', 'zone'],
 	'Доступ и данные': ['roles', 'cards', 'requests', 'files', 'genuine', 'export']
 };
-/** What has a screen of its own: key, title, address, and what stands beside it. */
+/** The settings with their own screens: key, title, address, and the text beside the link. */
 const screens = () =>
 	[
 		['teachers', 'Нагрузка', 'teaching'],

@@ -1,6 +1,6 @@
 // The special days of a year: without lessons, at a distance, or with the lessons of another weekday.
 //
-// Each is a CalendarDaySet of one day. Of several that speak of a class on one day, the last one holds.
+// Each is a CalendarDaySet of one day. Of several that cover a class on one day, the last one applies.
 import {addDays, daysBetween, dayText, today, WEEKDAY, weekday} from '../lib/dates.js';
 import {LEVEL_OF_PROMISES} from '../lib/levels.js';
 import {YEAR_DAYS_MAX} from '../lib/limits.js';
@@ -41,7 +41,7 @@ export function weekdaysIn(from, to, weekDays) {
 export const noLessons = ({day, ...whose}) => ({day, calendarDaySet: {noLessons: true, ...whose}});
 /** @param {Pick<Day, 'day' | 'ref'>} set */
 export const voidDay = ({day, ref}) => ({day, entryVoided: {ref, reason: 'CORRECTION_REASON_OTHER'}});
-/** Those of the chosen year, by day. @returns {Day[]} */
+/** The special days of the chosen year, sorted by day. @returns {Day[]} */
 export const calendarDays = () =>
 	school
 		.of('calendarDaySet')
@@ -68,7 +68,7 @@ export function readWhose(text) {
 	}
 	return whose;
 }
-/** As readWhose() reads it, with '' for the whole school. @param {Whose} whose */
+/** The text in the form that readWhose() parses, with '' for the whole school. @param {Whose} whose */
 export const whoseText = ({grades = [], classIds = []}, ending = '') =>
 	join([
 		...GRADES.map(grade => grades.includes(grade) && grade + ending),
@@ -90,7 +90,7 @@ export function kindText(set) {
 	return {remote: 'дистанционно', off: 'уроков нет', usual: 'обычные уроки'}[kind];
 }
 
-/** Like days that follow each other, but for a weekend, are one line of the list. @returns {Day[][]} */
+/** Consecutive days of the same kind are one line of the list, even across a weekend. @returns {Day[][]} */
 export function runsOfDays() {
 	/** @type {Day[][]} */
 	const runs = [];
@@ -122,12 +122,12 @@ const isPastAndOff = set => !!set.noLessons && set.day < today();
 const isReplaced = (set, {replaced}) => replaced.some(old => refKey(old.ref) === refKey(set.ref));
 /** @type {(set: Day, wish: Wish) => boolean} */
 const hasSameClasses = (set, {whose}) => whoseText(set) === whoseText(whose);
-/** Whether the set speaks of all classes of the wish. @type {(set: Day, wish: Wish) => boolean} */
+/** Whether the set covers all classes of the requested change. @type {(set: Day, wish: Wish) => boolean} */
 function covers(set, wish) {
 	const own = whoseText(wish.whose) ? classesOf(wish.whose) : [];
 	return !whoseText(set) || hasSameClasses(set, wish) || (own.length > 0 && own.every(c => classesOf(set).includes(c)));
 }
-/** Whose lessons a day has after this set, or without one. 0: none. @param {number} day @param {Day} [set] */
+/** The weekday whose lessons a day has, with this set or without one. 0 means none. @param {number} day @param {Day} [set] */
 const lessonsOn = (day, set) => (set ? set.asWeekday || 0 : numberOf(day) <= school.year.weekDays ? numberOf(day) : 0);
 
 /** «Обычные уроки». Holidays within a quarantine stay, unless they are all that the days have. @param {Wish} wish @param {Day[]} within */
@@ -158,7 +158,7 @@ function lifting(wish, within) {
 	return [...voided.map(voidDay), ...exceptions];
 }
 
-/** Any kind but «Обычные уроки». @param {Wish} wish @param {Day[]} within */
+/** Handles every kind except «Обычные уроки». @param {Wish} wish @param {Day[]} within */
 function setting(wish, within) {
 	const {kind, whose, fromDay, toDay} = wish;
 	/** A changed line may get other days. One that changes its kind keeps the days that the form does not name. @param {Day} set */
@@ -179,7 +179,7 @@ function setting(wish, within) {
 							staying.findLast(set => covers(set, wish))
 						),
 			said = kind === 'off' ? {noLessons: true} : {asWeekday, remote: kind === 'remote' || undefined},
-			// A class that has no lessons must not get some by a later word about more classes.
+			// A class that has no lessons must not get lessons from a later event for more classes.
 			kept = kind === 'off' ? [] : staying.filter(set => set.noLessons && !covers(set, wish));
 		if (!asWeekday) return [];
 		return [

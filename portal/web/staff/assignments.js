@@ -1,4 +1,4 @@
-// The posts of one school year, which are its pages and its classes: who holds each, and on which days nobody does.
+// The assignments of one school year, which are its pages and its classes: who has each, and on which days nobody does.
 import {call} from '../lib/api.js';
 import {addDays} from '../lib/dates.js';
 import {readYear} from '../lib/me.js';
@@ -46,7 +46,7 @@ export async function readPosts(id) {
 	return {year, posts: [...ofPages, ...ofClasses]};
 }
 
-/** Who holds a post to the end of the year has it in the summer too. @param {Year} year @param {Span} span @param {number} day */
+/** An assignment up to the year's end covers the summer too. @param {Year} year @param {Span} span @param {number} day */
 export const holdsOn = (year, span, day) => span.from <= day && Math.min(day, year.lastDay) <= span.to;
 
 /** The year's present day, and each later one on which somebody comes or goes. @param {Year} year @param {Post} post @param {Absence[]} away */
@@ -58,7 +58,7 @@ function turningDays(year, {spans}, away) {
 	return distinct([year.day, ...later]).sort((a, b) => a - b);
 }
 
-/** The days on which a post has no holder, or only those who are away for long. @param {Posts} posts @param {Absence[]} away */
+/** The days on which an assignment has nobody, or only people away for long. @param {Posts} posts @param {Absence[]} away */
 export function vacancies({year, posts}, away) {
 	const long = away.filter(isLongAbsence),
 		found = /** @type {Vacancy[]} */ ([]);
@@ -80,7 +80,7 @@ export function vacancies({year, posts}, away) {
 	return found;
 }
 
-/** Nothing ends a stand-in's post when an absence is shortened or taken back. @param {Posts} posts @param {Absence[]} away @returns {Surplus[]} */
+/** A stand-in stays assigned if an absence is cut or voided. @param {Posts} posts @param {Absence[]} away @returns {Surplus[]} */
 export const surplus = ({year, posts}, away) =>
 	posts.flatMap(post =>
 		post.spans.flatMap(span => {
@@ -93,7 +93,7 @@ export const surplus = ({year, posts}, away) =>
 		})
 	);
 
-/** Teachers who are neither dismissed nor away for long, and have no post in the rest of the year. @param {Posts} posts @param {Api.Person[]} staff @param {Absence[]} away */
+/** Teachers who are neither dismissed nor away for long, and are unassigned in the rest of the year. @param {Posts} posts @param {Api.Person[]} staff @param {Absence[]} away */
 export function withoutPages({year, posts}, staff, away) {
 	const lasting = posts.flatMap(post => post.spans).filter(s => s.to >= Math.max(year.day, s.from)),
 		busy = new Set(lasting.map(s => s.person)),

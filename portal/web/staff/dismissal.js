@@ -86,7 +86,7 @@ function questions(p) {
 }
 
 /**
- * What may be decided about the person: the name of each act, and what makes its form.
+ * The actions on the person: the name of each, and the function that makes its form.
  * @param {Api.Person} p
  * @param {{then: () => unknown, back: () => unknown}} after the entry is recorded; the form is closed without one
  * @returns {[string, () => HTMLElement][]}

@@ -6,7 +6,7 @@ import {newNumber} from '../lib/store.js';
 import {choice, fullName, h, join, words} from '../lib/ui.js';
 
 const NEW = 'new';
-// GetTimetable answers for so many days at once.
+// GetTimetable returns at most this many days at once.
 const DAYS_MAX = 62;
 
 /** Makes a check for one form. It throws a warning once, so the second press records. */
@@ -32,7 +32,7 @@ export async function lessonsOf(teacher, first, last) {
 /** As lesson_time_overlaps() of the node: by minutes, or else by shift and bell. @param {Api.PlannedLesson} a @param {Api.PlannedLesson} b */
 export function overlap(a, b) {
 	if (a.day !== b.day) return false;
-	// A second shift without bells has the very minutes of the morning, which say nothing.
+	// A second shift without bells gets the morning's times, so these times mean nothing.
 	const haveOneBell = a.slot === b.slot && a.fromMinute === b.fromMinute && !a.page.subjectKind;
 	if (!a.toMinute || !b.toMinute || haveOneBell) return a.slot === b.slot && (a.shift || 1) === (b.shift || 1);
 	return a.fromMinute < b.toMinute && b.fromMinute < a.toMinute;
@@ -49,7 +49,7 @@ export async function lessonsAtOnce(teacher, lessons) {
 	return lessons.map(l => held.filter(x => overlap(l, x)));
 }
 
-/** Two may have one name: a child says who it is. @param {Api.Person} p */
+/** Two people may have the same name. A child's name tells them apart. @param {Api.Person} p */
 async function withChild(p) {
 	const person = p.grants?.find(g => +g.pupil)?.pupil;
 	return join([fullName(p), person && `ребёнок: ${fullName((await call('GetPerson', {person})).person)}`]);

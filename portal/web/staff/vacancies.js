@@ -38,7 +38,7 @@ function givingForm({posts, staff, away, then}, title, vacancies) {
 	return shortForm('form.do', build, then, who.el, h('button', 'Назначить'));
 }
 
-/** The vacancies, under the name of the teacher who has left them. @param {Office} office @param {Vacancy[]} vacancies */
+/** The vacancies, under the name of the teacher who had them before. @param {Office} office @param {Vacancy[]} vacancies */
 export function vacancyLists(office, vacancies) {
 	const row = (/** @type {Vacancy} */ v) => h('li', h('b', v.post.name), h('span.warn', daysText(v)), givingForm(office, v.post.name, [v])),
 		list = (/** @type {Vacancy[]} */ some) => some.length > 0 && h('ul.talks', some.sort(byPost).map(row));
@@ -52,7 +52,7 @@ export function vacancyLists(office, vacancies) {
 	return [list(vacancies.filter(v => !v.former)), lists];
 }
 
-/** A row for each teacher who is back: it ends all posts of her stand-ins. @param {Office} office @param {Surplus[]} surplus */
+/** For each teacher who is back, a row that unassigns her stand-ins. @param {Office} office @param {Surplus[]} surplus */
 export function surplusList(office, surplus) {
 	const text = (/** @type {Surplus} */ {post, span}) =>
 		h('div', `${post.name}: ${initials(nameOf(office, span.person))}`, ` по ${dateText(span.to)}`);

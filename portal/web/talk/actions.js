@@ -1,4 +1,4 @@
-// What one does with a message that is there: reading it, withdrawing it, and reminding of it. All goes through the queue.
+// The actions on an existing message: reading it, withdrawing it, and sending a reminder. All of them use the queue.
 import {now, when} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import {append, dismiss, makeEntry} from '../lib/store.js';
@@ -73,7 +73,7 @@ export function withdrawal(m) {
 	return button('Отозвать', () => dialog('Отозвать сообщение?', lines.map(line => line && h('p', line)), answers), 'button.quiet.small');
 }
 
-/** The role in which she acts on her own announcement. @param {Message} m */
+/** The role in which the user acts on her own announcement. @param {Message} m */
 export const staffRole = m => writingRoles(m.authorRole).find(one => !isFamily(one));
 
 /**

@@ -124,7 +124,7 @@ function finePrint({pupils, choices, lastDay, closed}, author) {
 	);
 }
 
-/** For those who neither answer nor see the answers. @param {Question} question */
+/** The line for people who neither answer nor see the answers. @param {Question} question */
 export const choicesLine = ({choices, date, lastDay}) =>
 	h('p.fine', `${date ? `Запись на ${date}` : 'Варианты ответа'}: ${join(choices.map(c => c.label), '; ')}. Ответы до ${dayText(lastDay)} включительно.`);
 

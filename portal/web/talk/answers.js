@@ -50,7 +50,7 @@ function actCell(m, question, row) {
 	return h('td', role && h('button.quiet.small', {...props, onclick: () => askForWords(m, question, role, row)}, text));
 }
 
-/** Those who owe an answer come first, and then the rarer answers. @param {Message} m @param {Question} question */
+/** Pupils without an answer come first, and then the rarer answers. @param {Message} m @param {Question} question */
 function byPupils(m, question) {
 	const {choices, pupils} = question,
 		having = (/** @type {Choice | undefined} */ choice) => pupils.filter(asked => asked.holds === choice),
@@ -90,7 +90,7 @@ function notBooked(m, owing) {
 		unreached.length > 0 && h('p.dim', `${names(unreached)}: ${UNREACHED}. Напоминание не дойдёт.`)
 	];
 }
-/** The table has only what is recorded. What waits, or was refused, stands above it. @param {Message} m @param {Asked} asked */
+/** The table has only recorded answers. Waiting and refused ones are shown above it. @param {Message} m @param {Asked} asked */
 function unsentLine(m, asked) {
 	if (!asked.unsent) return false;
 	const {entry, choice} = asked.unsent,

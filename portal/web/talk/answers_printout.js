@@ -1,4 +1,4 @@
-// The answers to a question on paper. The page is hidden on the screen, and the browser prints it in the place of «Сообщения».
+// The printout of the answers. The page is hidden on the screen, and the browser prints it in the place of «Сообщения».
 import {link} from '../lib/api.js';
 import {dayOf, dayText, now, shortDay, when} from '../lib/dates.js';
 import {classOf, school} from '../lib/me.js';
@@ -15,7 +15,7 @@ import {circleOf, shortName} from './threads.js';
 export const dateText = ms => shortDay(dayOf(ms)).replace(/^\S+\s/, '');
 /** @param {Message} m @param {Asked} asked */
 export const pupilName = (m, {name, part, moved}) => join([shortName(name), m.parts.length > 1 && classOf(part.classId).name]) + (moved ? ` (${moved})` : '');
-/** The answer of a guardian still holds after the school has closed the diary to him. @param {Asked} asked */
+/** A guardian's answer is still valid after the school has closed the diary to him. @param {Asked} asked */
 export const restrictedMark = ({holds, made: [last]}) =>
 	holds && last?.restrictedSinceDay && h('div.warn', `${initials(last.authorName || '')}: дневник закрыт с ${dayText(last.restrictedSinceDay)}`);
 
@@ -34,7 +34,7 @@ export function countsOf({choices, pupils, date}) {
 	];
 }
 
-/** Each class stands together. A booking also has its free times, for those who come without one. @param {Message} m @param {Question} question */
+/** Rows are grouped by class. A booking also has its free times, for those who come without one. @param {Message} m @param {Question} question */
 function paperRows(m, question) {
 	const {choices, pupils, date} = question,
 		origin = (/** @type {Asked} */ asked) => [originOf(question, asked, dateText) || 'нет ответа', restrictedMark(asked)],

@@ -162,7 +162,7 @@ export function questionFields(begun) {
 		if (!hasPlaces()) throw Error(ONE_CLASS_ONLY);
 		return timeChoices(typed);
 	}
-	/** Gives the question, if there is one. It throws what is wrong with the form. */
+	/** Returns the question, if there is one. Throws if the form is invalid. */
 	function read() {
 		if (!isOffered() || !typed.kind) return undefined;
 		if (audience?.to.some(to => (to.pupils?.length || 0) > PUPILS_MAX)) throw Error(`Спросить можно группу не больше ${PUPILS_MAX} учеников.`);

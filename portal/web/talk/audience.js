@@ -74,7 +74,7 @@ export function toAll({name, role}, whom, {forPupils, isOld}) {
 	};
 }
 
-/** A teacher may be a parent too. She answers on the side on which she was written to. @param {import('./threads.js').Message} m */
+/** A teacher may be a parent too. She answers in the role in which she was written to. @param {import('./threads.js').Message} m */
 function roleAfter(m) {
 	const own = isMine(m) ? m : m.above,
 		isOfChild = grantsOf('ROLE_GUARDIAN').some(g => m.about.some(p => p.pupil === g.pupil));

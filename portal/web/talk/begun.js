@@ -36,7 +36,7 @@ export function begunIn(key) {
 	return key.includes('семье') ? {text, circle: first, who: pupil} : {text, who: staff ? `${staff[0]}/class` : first};
 }
 
-/** It becomes a part of the message's text. @param {string} pupil @param {string} subject @param {number} day */
+/** The quote becomes a part of the message's text. @param {string} pupil @param {string} subject @param {number} day */
 async function homeworkQuote(pupil, subject, day) {
 	const week = await readWeek(pupil, monday(day)).catch(() => undefined),
 		hours = hoursOn(week?.hours || [], day).filter(hour => hour.subject === subject),

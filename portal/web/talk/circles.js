@@ -18,7 +18,7 @@ import {isFamily, knowsTalks} from './threads.js';
  * @property {{pupil: string, name: string}} [child]
  */
 
-/** The present period of a page, as an own device stores it. @param {Api.PageSummary} about */
+/** The present period of a page, as a personal device stores it. @param {Api.PageSummary} about */
 export function readPeriod(about) {
 	const period = periodAt(gradeOf(about), today());
 	return whole('GetPage', {page: about.page, fromDay: period?.firstDay || school.year?.firstDay, toDay: period?.lastDay || 0});
@@ -27,7 +27,7 @@ export const taughtPages = async () => (grantsOf('ROLE_SUBJECT_TEACHER').length 
 
 /** @param {{pupils?: Json[]}} answer */
 const present = ({pupils = []}) => pupils.filter(p => (p.stays || [p]).some((/** @type {Json} */ stay) => holds(stay)));
-// An own device stores no list of today. Without a network the pupils come from the period that it stores.
+// A personal device stores no list of today. Without a network the pupils come from the period that it stores.
 /** @param {Api.PageSummary} about */
 const ofPage = about =>
 	call('GetPage', {page: about.page, fromDay: today(), toDay: today()})
@@ -47,7 +47,7 @@ function groupName(page, pages) {
 	return owners.length > 1 ? `${page.className} (№ ${owners.indexOf(ownerOf(page)) + 1}, ${page.grade} класс, ${page.subjectName})` : page.className;
 }
 
-/** Her own class is first. @returns {Promise<Circle[]>} */
+/** The user's own class comes first. @returns {Promise<Circle[]>} */
 async function families() {
 	/** @type {Map<string, Circle>} */
 	const all = new Map();
@@ -68,11 +68,11 @@ async function families() {
 	return [...all.values()];
 }
 
-/** Each teacher stands once, with the ids of all her posts. The class teacher is first. @param {Json} child of children() */
+/** Lists each teacher once, with all her assignments' ids. The class teacher is first. @param {Json} child of children() */
 async function teachersOf(child) {
 	/** @type {Record<string, Json[]>} */
 	const {pages = [], classTeachers} = me.level >= LEVEL_OF_PROMISES ? await call('ListPages', {pupil: child.id}).catch(() => ({})) : {},
-		// A node of an earlier release does not tell her name.
+		// A node of an earlier release does not return the class teacher's name.
 		leading = classTeachers || (child.teacher ? [{person: child.teacher}] : []),
 		/** @type {{person: string, name?: string, id: string, post: string}[]} */
 		posts = [{subject: 'class', subjectName: 'Классный руководитель', teachers: leading}, ...pages].flatMap(p =>

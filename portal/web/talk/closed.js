@@ -1,4 +1,4 @@
-// What stands in the place of the form when the school has closed a conversation with a guardian.
+// The note that replaces the form when the school has closed a conversation with a guardian.
 import {adultsOf, sinceText} from '../lib/family_readers.js';
 import {me} from '../lib/me.js';
 import {richText} from '../lib/text.js';
@@ -37,7 +37,7 @@ const forGuardian = () =>
 		'div',
 		h('p', h('b', 'Школа закрыла эту переписку')),
 		h('p', 'Написать сюда нельзя. Если это ошибка, обратитесь к директору.'),
-		// Without an open link to any child he has no role of a guardian, and so lacks that screen.
+		// Without an open link to any child the user has no guardian role, and so lacks that screen.
 		me.roles.includes('ROLE_GUARDIAN')
 			? h('p.choice', press('#/privacy', 'Запрос о моих данных'))
 			: h('p', 'Чтобы узнать, что школа хранит о вас, подайте директору заявление на бумаге.')

@@ -11,7 +11,7 @@ import {button, fill, h} from '../lib/ui.js';
 
 const ROLE = 'ROLE_CLASS_TEACHER',
 	ILLNESS = 'ABSENCE_REASON_ILLNESS',
-	// A file may be about the absences of so many days before it.
+	// A file may be about the absences of this many days before it.
 	DAYS_BACK = 28;
 
 /** @param {Api.MessagePupil} child @param {{fromDay: number, toDay: number}} absence @param {number} day of the message */
@@ -23,7 +23,7 @@ function offer({pupil, name}, {fromDay, toDay}, day) {
 		isItsReason = (/** @type {Api.Event} */ {absenceExcused: e}) => e?.pupil === pupil && e.fromDay === fromDay,
 		reasons = () => store.entries().filter(e => e.events.some(isItsReason)),
 		voidsOf = (/** @type {Entry | undefined} */ reason) => store.entries().filter(e => reason && e.events[0].entryVoided?.ref.entryId === reason.id);
-	/** It takes the place of the attempts that were refused. @param {Entry[]} earlier @param {Api.NewEvent} event */
+	/** The new entry replaces the attempts that were refused. @param {Entry[]} earlier @param {Api.NewEvent} event */
 	function record(earlier, event) {
 		for (const old of earlier.filter(e => e.state === 'refused')) store.dismiss(old);
 		store.append({role: ROLE, what: `Причина пропуска, ${name}`, events: [event]});
@@ -40,7 +40,7 @@ function offer({pupil, name}, {fromDay, toDay}, day) {
 		}
 		const at = reason.events.findIndex(isItsReason),
 			event = reason.events[at],
-			// She may have recorded another reason on another screen.
+			// The class teacher may have recorded another reason on another screen.
 			named = event.absenceExcused?.absenceReason === ILLNESS ? ' – болезнь' : '',
 			entryVoided = {ref: {entryId: reason.id, event: at + 1}, reason: 'CORRECTION_REASON_SLIP'};
 		return [h('output', `${days}: причина записана${named}.`), button('Отменить', () => record(voidsOf(reason), {day: event.day, entryVoided})), refusal(undoing)];
@@ -68,7 +68,7 @@ async function offers(child, day) {
 		.map(absence => offer(child, absence, day));
 }
 
-/** It stays empty without absences that lack a reason, and without a network. @param {import('./threads.js').Message} m from a family */
+/** The offer is empty offline, or if no absence lacks a reason. @param {import('./threads.js').Message} m from a family */
 export function excuseOffer({about: [child], ref, recordedAtMs}) {
 	if (!child || !grantsOf(ROLE).some(grant => holds(grant) && grant.classId === child.classId)) return false;
 	return once(['excuse', ref.entryId], () => {

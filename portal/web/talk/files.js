@@ -75,14 +75,14 @@ export function filesOfMessage({files = [], ref, authorRole}) {
 	function line(file) {
 		const detail = file.keptToDay && isFamily(authorRole) ? `. Хранится по ${dayText(file.keptToDay)}` : '',
 			li = sentFile(file, {role, detail});
-		// The room for a photo is there before it has come, so the conversation stays at its end.
+		// Space for a photo is reserved before it loads, so the conversation stays scrolled to its end.
 		li.classList.toggle('photo', !li.matches('.dim') && file.name.endsWith('.jpg'));
 		return li;
 	}
 	return files.length > 0 && h('ul.files', files.map((file, i) => once([ref.entryId, i, file.state, file.keptToDay], () => line(file))));
 }
 
-/** A file that the school does not take must not cost the text. @param {Message} m one that was refused after it had waited */
+/** The text must not be lost when the school refuses a file. @param {Message} m one that was refused after it had waited */
 export function waysAfterRefusal(m) {
 	const entry = /** @type {import('../lib/store.js').Entry} */ (m.entry);
 	if (!m.files?.length || entry.rule === CLOSED) return false;

@@ -77,7 +77,7 @@ export function questionEvent(to, text, {answerByDay, choices}) {
 /** @param {{name: string}} asked */
 export const givenName = ({name}) => name.split(' ')[1] || name;
 
-/** It takes the place of the answers that were refused. @param {string} role @param {Asked} asked @param {number} choice 0 takes the answer back */
+/** Replaces the refused answers. @param {string} role @param {Asked} asked @param {number} choice 0 takes the answer back */
 export function sendChoice(role, {part, pupil, name, holds}, choice) {
 	const sent = sentFor(part, pupil),
 		refused = sent.filter(entry => entry.state === 'refused'),
@@ -97,7 +97,7 @@ export const hasRoom = question => offeredIn(question).some(choice => !choice.is
 export const placesText = ({places, left}) => places > 0 && (left ? `ещё ${many(left, 'место', 'места', 'мест')}` : 'мест нет');
 
 /**
- * Who gave the answer that holds, and what another person had said before.
+ * Who gave the answer in force, and what another person had said before.
  * @param {Question} question @param {Asked} asked @param {(ms: number) => string} [timeText]
  */
 export function originOf({choices}, {made: [last, before]}, timeText = when) {

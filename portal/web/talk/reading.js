@@ -14,7 +14,7 @@ const FEW = 100,
 	MANY = 500;
 
 /**
- * Below level 12 an older portal may answer, or may have stored the copy. It does not know withPersons.
+ * Below level 12 an older portal may answer, or may have stored the copy. Such a portal does not know withPersons.
  * @param {Read} read @param {Api.Request<'ListMessages'>} request
  */
 const listed = (read, request) =>
@@ -66,7 +66,7 @@ async function readWaiting(read) {
  * @returns {Promise<List>}
  */
 export async function readList(read, wantedSteps = 0, shown = []) {
-	// The office's text for all classes is a message for each.
+	// The office's text for all classes is a separate message for each class.
 	const newest = await readToLimit(read, {limit: grantsOf('ROLE_HEAD', 'ROLE_DEPUTY').length ? MANY : FEW}),
 		unread = newest.nextToken ? await readWaiting(read) : [],
 		sought = without(shown, unread);

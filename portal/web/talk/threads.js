@@ -32,16 +32,16 @@ export const CLOSED = 'RULE_CONVERSATION_CLOSED';
 // The journal gives this text for a message that has none.
 export const ONLY_FILES = 'Сообщение с файлом';
 
-/** Whether the journal takes withdrawals, reminders, and pupils and class teachers as readers. */
+/** Whether the journal accepts withdrawals, reminders, and pupils and class teachers as readers. */
 export const knowsTalks = () => me.level >= LEVEL_OF_SIGNATURES;
 /** Whether a letter can name its child and have files, and an announcement can ask. */
 export const knowsChildren = () => me.level >= LEVEL_OF_FAMILIES;
 export const isFamily = (role = '') => /GUARDIAN|PUPIL/.test(role);
 /** @param {{author?: string}} m */
 export const isMine = m => m.author === me.person;
-/** Its text is withheld because of a restriction. @param {Message} m */
+/** Whether the message's text is withheld because of a restriction. @param {Message} m */
 export const isHidden = m => m.textWithheld && !m.withdrawnAtMs;
-/** A guardian's children stand in the order of «Главная». @type {(a: {pupil: string}, b: {pupil: string}) => number} */
+/** A guardian's children are sorted in the order of «Главная». @type {(a: {pupil: string}, b: {pupil: string}) => number} */
 export const byOwnChild = (a, b) => childIds().indexOf(a.pupil) - childIds().indexOf(b.pupil);
 /** @param {Thread} thread */
 export const lastOf = ({said}) => said[said.length - 1];
@@ -84,7 +84,7 @@ const authorOf = m => ({person: m.author, name: m.authorName, role: m.authorRole
 /** @param {import('./reading.js').Listed} answer @returns {Message[]} the oldest first */
 export function messagesOf({messages, index}) {
 	const known = new Set(messages.map(m => m.ref.entryId)),
-		// A text that is being saved still stands in its form.
+		// A text that is being saved is still shown in its form.
 		coming = entries().filter(e => e.state !== 'saving' && !known.has(e.id) && !(+e.index <= +index)),
 		all = [...[...messages].reverse(), ...coming.flatMap(messagesIn)],
 		/** @type {Message[]} */ list = [];
@@ -147,12 +147,12 @@ export function threadsOf(list) {
 		threads.delete(key);
 		threads.set(key, thread);
 	}
-	// A reminder lifts a message for those who have not read it.
+	// A reminder moves a message up for those who have not read it.
 	const timeOf = (/** @type {Thread} */ t) => Math.max(+lastOf(t).recordedAtMs, ...unreadIn(t.said).map(remindedMs));
 	return [...threads.values()].reverse().sort((a, b) => timeOf(b) - timeOf(a));
 }
 /**
- * The conversation in which an answer to this message will stand.
+ * The conversation in which an answer to this message will appear.
  * @param {Thread[]} threads the newest first @param {Message} m @returns {Thread}
  */
 export function talkWithAuthor(threads, m) {
@@ -186,7 +186,7 @@ function groupOf({about, authorRole}) {
 	const subjects = [...new Set(about.flatMap(p => p.subjectNames || []))];
 	return authorRole === 'ROLE_SUBJECT_TEACHER' && subjects.length === 1 ? `группы (${inSentence(subjects[0])})` : 'группы';
 }
-/** Whom an announcement is for, as it stands after «для». @param {Message} m */
+/** Whom an announcement is for, in the form that follows «для». @param {Message} m */
 export function circleOf(m) {
 	const classes = m.parts.map(part => classOf(part.classId).name);
 	if (m.classId) return classes.length > 1 && classes.length === school.classes.length ? 'всех классов' : join(classes) || 'класса';

@@ -35,7 +35,7 @@ const receiptsOf = m => /** @type {const} */ (['read', 'addressees']).map(field 
 /** @param {Api.Correspondent} p */
 const readerName = p => (p.role === 'ROLE_PUPIL' && p.name.split(' ')[1]) || initials(p.name || 'имя скрыто');
 
-/** How far an own message has come. @param {Message} m @param {boolean} [isInList] A row of the list has no room for names. */
+/** An own message's delivery status. @param {Message} m @param {boolean} [isInList] A row of the list has no room for names. */
 function progress(m, isInList = false) {
 	const [read, all] = receiptsOf(m),
 		spell = (text = '') => (isInList ? text : capital(text)),
@@ -171,7 +171,7 @@ function answerLinks(m, text = 'Ответить') {
 	const link = (/** @type {Api.MessagePupil} */ p) => h('a.press', {href: `${addressOf(m, 'answer')}/${p.pupil}`}, `${text}: ${pupilsText([p])}`);
 	return h('p.choice', children.filter(p => mayAnswer(forChild(m, p.pupil))).map(link));
 }
-/** Leads from her child's conversation to her own, also before the teacher has answered. @param {Thread} thread */
+/** Links from her child's conversation to the guardian's own, even before the teacher has answered. @param {Thread} thread */
 function ownTalkLink({said, other, about: [child]}) {
 	const last = said.findLast(m => m.author === other.person),
 		text = 'Ответить от себя';

@@ -52,7 +52,7 @@ function appendMessage({role, to, shown}, text, files, question) {
 /**
  * @param {string} key of its draft
  * @param {Begun} begun Its caller may change it.
- * @param {unknown[]} fields stand before the text
+ * @param {unknown[]} fields shown before the text
  * @returns {{el: HTMLFormElement, address: (to?: Audience, hint?: string, pupils?: number) => void}}
  *   It sends to those whom address() has shown last.
  */
@@ -85,7 +85,7 @@ export function messageForm(key, begun, ...fields) {
 		attached.lock(true);
 		const entry = await sending;
 		attached.lock(false);
-		// Whoever has gone on meanwhile finds a refusal under «Не записано».
+		// A user who has left the screen meanwhile finds a refusal under «Не записано».
 		if (!el.isConnected) return;
 		if (entry.state === 'refused') {
 			keep();
@@ -138,12 +138,12 @@ function audienceIn(circle, members, family, begun) {
 }
 
 /**
- * No reader is chosen beforehand: a text about one child must never go to the class by a slip.
+ * No reader is chosen beforehand: a text about one child must never go to the class by mistake.
  * @param {import('./circles.js').Circle[]} circles @param {string} key of its draft @param {Begun} begun
  */
 export async function newMessage(circles, key, begun) {
 	for (const c of circles) if (!begun.circle && begun.who && c.child && (await c.members()).some(m => m.ids.includes(begun.who))) begun.circle = c.id;
-	// The office says each time which class it means.
+	// The office must choose the class each time.
 	if (!isHeadOrDeputy(me.role)) begun.circle ??= circles[0]?.id;
 	const where = choice(circles.map(c => [c.id, c.name]), begun.circle),
 		who = choice([]),
@@ -197,7 +197,7 @@ export async function newMessage(circles, key, begun) {
 		const found = chosen ? await chosen.members().catch(() => undefined) : [];
 		if (chosen !== circle()) return;
 		members = found;
-		// A link names a teacher or a post, and a draft names both.
+		// A link names a teacher or an assignment, and a draft names both.
 		const wanted = begun.who || '',
 			isWanted = (/** @type {string} */ id) => (wanted.endsWith('/') ? id.startsWith(wanted) : id.endsWith(wanted));
 		if (wanted.includes('/')) begun.who = found?.find(m => m.ids?.some(isWanted))?.id;

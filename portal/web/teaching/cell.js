@@ -1,4 +1,4 @@
-// The form beside the table of the load. It changes only the draft.
+// The form beside the table of the teaching load. It changes only the draft.
 import {button, chooser, fill, fullName, h, initials, join} from '../lib/ui.js';
 import {persons} from '../lib/api.js';
 import {dayText} from '../lib/dates.js';
@@ -41,7 +41,7 @@ export const titleOf = (year, line) =>
 /** @param {Node} input @param {unknown[]} text */
 export const pick = (input, ...text) => h('label.pick', input, h('span', text));
 
-/** A field for a name. One that the school does not know is a new person. @param {Table} table */
+/** A field for a name. A name that the school does not know means a new person. @param {Table} table */
 function nameField({staff, addPerson, told}) {
 	const question = h('div'),
 		input = h('input', {list: 'staff', maxlength: 200, placeholder: 'Фамилия Имя Отчество', 'aria-label': 'Другой учитель'}),

@@ -71,7 +71,7 @@ export const labelOf = ({name, divisionName}) =>
 	divisionName;
 
 /**
- * Pages and papers show only the name of a group, so it has the classes and the division too.
+ * Pages and printouts show only the name of a group, so it has the classes and the division too.
  * @param {Year} year @param {Omit<Group, 'name'>} group @param {string} label @returns {Group}
  */
 export function withName(year, group, label) {

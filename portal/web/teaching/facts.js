@@ -9,7 +9,7 @@ import {completeGroups} from './divisions.js';
 /**
  * @typedef {{ref: Api.EventRef, event: Api.Event, index: number, follows: boolean}} Fact
  * @typedef {{classId: string, name: string, grade: number, letter?: string}} Class
- * @typedef {{person: string, from: number, to: number, begun: Fact, ends: Fact[]}} Span a post, or a stay in a group
+ * @typedef {{person: string, from: number, to: number, begun: Fact, ends: Fact[]}} Span an assignment or enrolment period
  * @typedef {import('../lib/spans.js').Span} Told
  * @typedef {{classId: string, since: number, ownSubjects: string[]}} Pupil
  *
@@ -43,7 +43,7 @@ import {completeGroups} from './divisions.js';
  * @property {(id: string) => Span[]} spans the teachers of a class or a pageKey(), or the pupils of a group
  */
 
-/** The last day of what has no end. */
+/** The last day of a span that has no end. */
 export const OPEN = 99991231;
 /** @template T @param {T[]} list */
 export const distinct = list => [...new Set(list)];
@@ -60,7 +60,7 @@ const said = fact => Object.values(fact.event).at(-1);
 function withFacts(told, facts) {
 	const byRef = new Map(grouped(facts, f => refKey(f.ref)).map(own => [refKey(own[0].ref), own])),
 		factsOf = (/** @type {Api.EventRef} */ ref) => byRef.get(refKey(ref)) || [],
-		// A leaving or a dismissal is not theirs to take back. A move has one fact for each group that it ends.
+		// A leaving or a dismissal cannot be voided here. A move has one fact for each group that it ends.
 		endsOf = (/** @type {Told} */ {endedBy = [], group}) =>
 			endedBy.flatMap(factsOf).filter(({event}) => (group ? event.groupLeft?.group === group : !event.staffDismissed)),
 		idOf = (/** @type {Told} */ s) => (s.page ? pageKey(s.page) : s.classId || s.group || ''),
@@ -69,7 +69,7 @@ function withFacts(told, facts) {
 		spans.set(
 			idOf(all[0]),
 			all.map(({person, fromDay: from = 0, toDay: to = OPEN, begunBy}, i) => {
-				// The journal keeps a beginning while a later end of the same kind stands.
+				// The journal refuses to void a beginning while a later end of the same kind is in force.
 				const later = all.slice(i).filter((s, k) => !k || (s.person === person && (s.toDay || OPEN) >= from));
 				return {person, from, to, begun: factsOf(begunBy)[0], ends: distinct(later.flatMap(endsOf))};
 			})
@@ -155,7 +155,7 @@ export async function readTeaching(of = school) {
 }
 
 /**
- * The posts for which this one stands in. A stand-in is appointed later, and only for days that they have too.
+ * The assignments for which this one stands in. A stand-in is appointed later, and only for days that they cover too.
  * @param {Year} year @param {Span} post @param {Span[]} all of its page or class
  */
 export function replacedBy(year, post, all) {
@@ -174,7 +174,7 @@ export async function readYearBefore() {
 	return {...before, day: before.lastDay, spans};
 }
 
-/** Who holds a page or a class at the end of the year, or else who still holds it. @param {Year} year @param {string} id */
+/** Who has a page or a class at the end of the year, or else who still has it. @param {Year} year @param {string} id */
 export function teachersOf(year, id) {
 	const posts = year.spans(id).filter(s => s.to >= Math.max(year.day, s.from) && s.from <= year.lastDay),
 		lasting = posts.filter(s => s.to >= year.lastDay);

@@ -82,8 +82,8 @@ function handingField(year, subject) {
 }
 
 /**
- * The events that give groups a subject. An unused page of the whole class gives way to them, with its timetable. One that is in
- * use stays, and with `takesLessons` it gives them its coming lessons.
+ * The events that give groups a subject. They replace an unused page of the whole class, and take its timetable. A page in use
+ * is kept, and with `takesLessons` it gives them its coming lessons.
  * @param {Year} year
  * @param {Group[]} groups
  * @param {{name: string, teacher: string, isUnmarked: boolean, subjectKind?: string, takesLessons: boolean}} said
@@ -214,7 +214,7 @@ export function divisionForm({year, save, back}, part) {
 function removing(year, group) {
 	const stays = year.spans(group.group),
 		formed = year.formed.get(group.group);
-	// A move to another class has ended a stay, which cannot be voided then. Such a group stays, without pages.
+	// A move to another class ended an enrolment period, which then cannot be voided. Such a group is kept, without pages.
 	return [
 		...pagesOf(year, group).flatMap(p => p.facts.map(voiding).reverse()),
 		...(formed && !stays.some(s => s.ends.some(f => f.follows))

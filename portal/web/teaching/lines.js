@@ -7,7 +7,7 @@ import {forming, hasDivisions, settling} from './divisions.js';
 /**
  * @typedef {import('./facts.js').Year} Year
  * @typedef {import('./facts.js').Span} Span
- * @typedef {{page?: string, classId?: string}} Of what a post is held for
+ * @typedef {{page?: string, classId?: string}} Of what an assignment is for
  * @typedef {object} Line
  * @property {string} subject or LEADER
  * @property {string[]} classIds
@@ -20,7 +20,7 @@ import {forming, hasDivisions, settling} from './divisions.js';
  * @property {boolean} [isRemoved]
  */
 
-/** In place of a subject: the post of the class teacher. */
+/** Used in place of a subject for the assignment of the class teacher. */
 export const LEADER = 'leader';
 /** @param {Line} line */
 export const keyOf = line => `${line.group?.group || line.classIds[0]}-${line.subject}`;
@@ -62,7 +62,7 @@ export function mergeLines(year, wanted) {
 
 /** @param {Line} line */
 const hasOtherHours = line => hasDivisions() && line.hours > 0 && !!line.page && line.hours !== line.page.hours;
-/** Whether the journal has something else. @param {Year} year @param {Line} line */
+/** Whether the line differs from what the journal has. @param {Year} year @param {Line} line */
 export const isChanged = (year, line) =>
 	!postOf(line) ||
 	!!line.isRemoved ||
@@ -73,7 +73,7 @@ export const isChanged = (year, line) =>
 const kindOf = of => (of.page ? 'teaching' : 'classTeacher');
 /** @param {Of} of @param {string} teacher @param {number} fromDay @param {number} [toDay] @returns {Api.NewEvent} */
 export const beginning = (of, teacher, fromDay, toDay) => ({[`${kindOf(of)}Assigned`]: {teacher, ...of, fromDay, toDay}});
-/** The events that take a post away from a day on. @param {Year} year @param {Of} of @param {Span} span @param {number} day */
+/** The events that end an assignment from a day on. @param {Year} year @param {Of} of @param {Span} span @param {number} day */
 export const ending = (year, of, span, day) =>
 	day <= Math.max(span.from, year.firstDay)
 		? voidingSpan(span)
@@ -125,7 +125,7 @@ function weeksOf(page, day) {
 /** A page that is in use leaves the timetable when others take its hours. @param {import('./facts.js').Page} page @param {number} day @returns {Api.NewEvent[]} */
 export const leavingTimetable = (page, day) => weeksOf(page, day).map(([from]) => ({day: from, timetableSet: {page: page.page}}));
 
-/** Whether its class has a load already, so that a change needs a day. @param {Year} year @param {Line} line */
+/** Whether the line's class has a teaching load already, so that a change needs a day. @param {Year} year @param {Line} line */
 export const isLater = (year, line) =>
 	year.day > year.firstDay && (!!line.page || year.pages.some(p => line.classIds.includes(p.owner)));
 

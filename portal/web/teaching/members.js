@@ -24,7 +24,7 @@ export function membersOf(year, part) {
 }
 /** A group whose classes are unknown takes anybody. @param {{classIds: string[]}} group @param {{classId: string}} pupil */
 export const isFor = ({classIds}, {classId}) => !classIds.length || classIds.includes(classId);
-/** In two groups at once, or in a group of other classes. @param {Part} part @param {Member} member */
+/** Whether the pupil is in two groups at once, or in a group of other classes. @param {Part} part @param {Member} member */
 export const isMisplaced = (part, member) => member.open.length > (part.isOptional || isFor(part, member) ? 1 : 0);
 /** Whether each pupil needs a group. @param {Year} year @param {Part} part */
 export const isForAll = (year, part) =>
@@ -51,7 +51,7 @@ export function redating(members, part, asked) {
 	return members.map(({person: pupil, since, stays: [first]}) => {
 		const day = Math.max(asked, since);
 		if (!first || day === first.from || day > first.to || first.ends.some(f => f.follows)) return [];
-		// Who has come to a club later keeps the day. So does who came from another class of the same group.
+		// A pupil who joined a club later keeps that day. So does one who came from another class of the same group.
 		if (day < first.from ? part.isOptional && first.from > begun : asked <= first.from || asked < since) return [];
 		const {group} = first;
 		return [

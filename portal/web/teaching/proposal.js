@@ -44,7 +44,7 @@ function nextGroup(year, before, old, classIds) {
 	return withName(year, {...old, group: idFrom([old.division, classIds, label].join()), classIds}, label);
 }
 
-/** Without the page of a whole class that gave way to groups during the year. @param {Year} before */
+/** Leaves out the page of a whole class that was replaced by groups during the year. @param {Year} before */
 function taughtLines(before) {
 	const lines = recordedLines(before).filter(l => l.page && (l.teachers.length || l.page.isUsed)),
 		going = lines.filter(l => !l.page?.isOver);
@@ -59,10 +59,10 @@ export function propose(year, before, present) {
 		models = new Map(year.classes.map(c => [c.classId, sameGrade(before, c)])),
 		isFresh = (/** @type {string} */ id) => !year.pages.some(p => p.owner === id),
 		staffed = (/** @type {string[]} */ former) => ({former, teachers: former.filter(t => present.has(t))}),
-		// A timetable that was loaded first has opened the pages, but names no class teachers.
+		// A timetable that was imported first has opened the pages, but names no class teachers.
 		hasLeaders = year.classes.some(c => year.spans(c.classId).length);
 
-	/** A primary class is led by who teaches most of it. Until that is known, a first takes the teacher of a fourth. @param {Class} c */
+	/** A primary class is led by its main teacher. Until she is known, grade 1 gets the teacher of grade 4. @param {Class} c */
 	function leadersOf(c) {
 		const fourth = before.classes.find(o => o.grade === LAST_PRIMARY && o.letter === c.letter)?.classId,
 			from = c.grade === 1 ? fourth : c.grade !== LAST_PRIMARY + 1 && selves.get(c.classId);

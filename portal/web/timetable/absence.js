@@ -21,7 +21,7 @@ import {substitution, together} from './ways.js';
 
 const OFFERS_MAX = 12;
 const SUBSTITUTES_NAMED = 4;
-// One GetTimetable has at most so many days.
+// One GetTimetable has at most this many days.
 const TIMETABLE_DAYS_MAX = 62;
 const CORRECTED = 'CORRECTION_REASON_OTHER';
 
@@ -61,7 +61,7 @@ async function readSubstitutions({person, fromDay, toDay}) {
 	const coming = {fromDay: Math.max(fromDay, today()), toDay},
 		asked = {teacher: person, fromDay: coming.fromDay, toDay: addDays(coming.fromDay, TIMETABLE_DAYS_MAX - 1)},
 		{substitutions = [], lessons = []} = await call('GetTimetable', asked),
-		// One that began earlier has another cause.
+		// A substitution that began earlier has another cause.
 		own = substitutions.filter(({event}) => (event.substitutionSet?.fromDay || 0) >= fromDay),
 		rooms = lessons
 			.filter(l => l.roomChange)
@@ -81,7 +81,7 @@ async function readSubstitutions({person, fromDay, toDay}) {
 }
 
 /**
- * The days on which somebody was away stay. The substitutions of the other days end in the same entry.
+ * The days of the absence that have happened are kept. The substitutions of the other days end in the same entry.
  * @param {import('./popup.js').Popup} box
  * @param {Absence} absence
  * @param {Done} then
@@ -103,7 +103,7 @@ async function absenceForm(box, absence, then) {
 			hasBegun
 				? corrected(fromDay, addDays(today(), -1))
 				: ['Учитель на месте', {day, entryVoided: {ref, reason: CORRECTED}}, ...ending().events],
-		// Nothing ends the posts of those who have taken her pages.
+		// Nothing ends the assignments of those who have taken the absent teacher's pages.
 		advice = isLongAbsence({fromDay, toDay}) &&
 			me.role !== 'ROLE_SECRETARY' && [
 				'Если страницы были переданы, проверьте замены в разделе ',

@@ -26,10 +26,10 @@ export function hasOwnTimes(l) {
 	const bell = lessonAt(l.page, l.day, l.slot);
 	return !!l.toMinute && (l.fromMinute !== bell.fromMinute || l.toMinute !== bell.toMinute);
 }
-/** A club, a ГПД or внеурочная деятельность that stands at no bell. @param {Lesson} l */
+/** A club, a ГПД or внеурочная деятельность that is not at the time of a bell. @param {Lesson} l */
 export const isOffBells = l => !!l.page.subjectKind && hasOwnTimes(l);
 
-/** As lesson_time_is_together() of the node. @param {Lesson} a @param {Lesson} b */
+/** Works like lesson_time_is_together() of the node. @param {Lesson} a @param {Lesson} b */
 export function areTogether(a, b) {
 	if (a.shift !== b.shift) return false;
 	if (!a.toMinute || !b.toMinute) return a.slot === b.slot;

@@ -1,4 +1,4 @@
-// The lessons that a teacher holds with two classes at once every week. They count only once in her load and in her pay.
+// The lessons that a teacher holds with two classes at once every week. They count once in her teaching load and her pay.
 import {grouped} from '../lib/desk.js';
 import {call} from '../lib/api.js';
 import {addDays, dayText, WD, weekday} from '../lib/dates.js';
@@ -38,7 +38,7 @@ export async function readCombinedHours() {
 	return new Map(grouped(lessons, l => l.page.page).map(ofPage => [ofPage[0].page.page, ofPage.length]));
 }
 
-/** Names the combined classes from that day on. It is false if there are none. @param {number} from */
+/** Names the combined classes from that day on. Returns false if there are none. @param {number} from */
 export async function combinedNote(from) {
 	const whoOf = (/** @type {Lesson[]} */ pair) =>
 			`${initials(pair[0].holders?.[0]?.name || '')}, ${pair.map(l => l.page.className).sort().join(' и ')}`,

@@ -83,7 +83,7 @@ function pairRow(weeks) {
 		return {...row, when: `по ${EACH_WEEK[weekday(a.day)]}`, dates};
 	}
 	if (conflict.kind !== 'CONFLICT_KIND_ROOM_TWICE' || me.level < LEVEL_OF_FAMILIES) return row;
-	// The lesson that has come to this room gives way.
+	// The lesson that has come to this room has to move.
 	return {...row, action: 'Другой кабинет', roomOf: a.roomChange || a.movedFromSlot ? a : b};
 }
 

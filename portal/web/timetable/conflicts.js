@@ -15,7 +15,7 @@ import {chooseRoom} from './room.js';
 const [SHOWN, WEEK_DAYS] = [4, 7];
 // The list is drawn anew after each button, and must not fold then.
 let isUnfolded = false;
-/** The keys of the lessons for which a button has just opened their day. That screen takes them out. @type {string[]} */
+/** The keys of the lessons for which a button has just opened their day. That screen removes the keys. @type {string[]} */
 export const soughtLessons = [];
 
 /** @param {Api.Conflict} conflict */

@@ -1,4 +1,4 @@
-// The lessons of those who are away. A row is a lesson, a column is a way to settle it, and one click chooses.
+// The lessons of absent teachers. A row is a lesson, a column is a way to settle it, and one click chooses.
 import {dayText} from '../lib/dates.js';
 import {absenceOn} from '../lib/staff.js';
 import {h, lessonsText, region} from '../lib/ui.js';
@@ -22,7 +22,7 @@ import {LEAVES_GAP, waysFor} from './ways.js';
 
 const COLUMNS = ['Свободный учитель', 'Другой предмет', 'Поменять местами', 'Объединить группы', 'Отменить'];
 
-/** Whose absence gives a lesson its row. A swap is told in the row of its first bell. @param {Timetable} timetable @param {Lesson} l */
+/** Whose absence gives a lesson its row. A swap is in the row of its first bell. @param {Timetable} timetable @param {Lesson} l */
 function missedTeacher(timetable, l) {
 	const own = l.replacedTeacher ? [l.replacedTeacher.person] : teachersOf(l.page),
 		away = own.find(person => absenceOn(timetable.absences, person, l.day));
@@ -107,13 +107,13 @@ function outcomeCells(timetable, l, acts) {
 }
 
 /**
- * Makes what draws the section. It remembers its rows, so that none moves under the pointer while the screen is open.
+ * Returns a function that draws the section. It remembers its rows, so none moves under the pointer while the screen is open.
  * @param {{day: number, nextDay: number}} days
  * @param {Acts} acts
  * @param {boolean} mayChange The secretary records who is away, and sends nobody.
  */
 export function makeCover({day, nextDay}, acts, mayChange) {
-	/** By the lesson's key: whose absence it is. @type {Map<string, string | undefined>} */
+	/** Maps a lesson's key to the absent teacher. @type {Map<string, string | undefined>} */
 	const rows = new Map();
 	let isUnfolded = false;
 

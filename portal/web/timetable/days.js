@@ -32,6 +32,6 @@ export function weekOf(day) {
 export const fullDay = day => `${WEEKDAY[weekday(day)]}, ${dayText(day)}`;
 /** @param {number} day */
 export const nearDay = day => ({[today()]: 'Сегодня', [addDays(today(), 1)]: 'Завтра'})[day] || '';
-/** Paper leaves the hint out, because it is read on another day. @param {number} day */
+/** A printout leaves the hint out, because it is read on another day. @param {number} day */
 export const dayTitle = day =>
 	nearDay(day) ? [h('span.hint', `${nearDay(day)}, `), `${WD[weekday(day)]} ${dayText(day)}`] : fullDay(day);

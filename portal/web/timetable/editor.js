@@ -44,7 +44,7 @@ export async function openEditor(fromDay, toDay, draw) {
 		await Promise.all([load(), check()]);
 		fill(said, text);
 		draw();
-		// The list may stand below a long week.
+		// The list may be below a long week.
 		if (conflicts.textContent && conflicts.textContent !== known) conflicts.scrollIntoView({block: 'nearest'});
 	}
 	/** @param {unknown[] | string} [text] */
@@ -97,7 +97,7 @@ export async function openEditor(fromDay, toDay, draw) {
 	};
 }
 
-/** Whatever leads away records the pencil first, while its author is still signed in. @param {Editor} editor */
+/** Leaving the screen first records the draft change, while its author is still signed in. @param {Editor} editor */
 export function finishOnLeaving(editor) {
 	const onClick = (/** @type {any} */ e) => e.target.closest('.bar') && editor.send(),
 		onUnload = (/** @type {Event} */ e) => {

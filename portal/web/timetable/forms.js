@@ -173,7 +173,7 @@ function ordinaryDay(from, number) {
 const whereOf = (page, day) => ({classId: page.classIds?.[0] || '', page: page.page, day});
 
 /**
- * The first press only warns of what a new hour of every week would clash with.
+ * The first press only warns about the clashes of a new weekly lesson.
  * @param {{page: Page, day: number, added: Hour, replaced?: Lesson}} change
  * @param {Warn} warn
  */
@@ -255,7 +255,7 @@ function subjectFields(pages, day, {fixed, usual = ''}) {
 			last = page && (await lastRoom(whereOf(page, day)).catch(() => ''));
 		if (isTyped || page !== chosen()) return;
 		room.value = last || usual;
-		// She may be in the field already, and what she types must replace the offer.
+		// The user may be in the field already, and typing must replace the proposed room.
 		room.setSelectionRange(0, room.value.length);
 	}
 	room.addEventListener('input', () => {
@@ -264,7 +264,7 @@ function subjectFields(pages, day, {fixed, usual = ''}) {
 	subject.addEventListener('change', () => {
 		offering = offerRoom();
 	});
-	// She may press the button before the room has come.
+	// The user may press the button before the room has been read.
 	const readRoom = () => offering.then(() => room.value.trim());
 	return {fields: {Предмет: subject, Кабинет: room}, chosen, readRoom};
 }

@@ -44,7 +44,7 @@ function noteOf(timetable, l, view) {
 	return hasOtherRoom(l) ? 'другой каб.' : isOwnPage(l.page) && 'на дому';
 }
 
-/** The time of a lesson, if its row does not tell it. @param {Lesson} l @param {Row} row */
+/** The time of a lesson, if its row does not show it. @param {Lesson} l @param {Row} row */
 function timeIn(l, row) {
 	if (isOffBells(l)) return timesText(l);
 	if (!row.slot) return `${startText(l)}, ${l.slot}-й урок`;
@@ -91,7 +91,7 @@ const looksOf = l =>
  * @param {{isWeek: boolean, open: Open, sought?: string[]}} how `sought` has the keys of the lessons to mark
  */
 function table(timetable, columns, {isWeek, open, sought = []}) {
-	// A lesson that has given its bell to another one is told there.
+	// A lesson that has given its bell to another lesson is mentioned in that lesson.
 	const isShown = (/** @type {Lesson} */ l, /** @type {View} */ view) =>
 			isWeek || !l.cancelled || !view.klass || !heldInstead(timetable, l),
 		lessons = columns.map(({day, view}) => timetable.lessons.filter(l => l.day === day && view.shows(l) && isShown(l, view))),

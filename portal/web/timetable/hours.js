@@ -1,5 +1,5 @@
-// A lasting change of a page's timetable. A TimetableSet says the whole week from its day on, so each later one would
-// undo the change unless it is changed too.
+// A lasting change of a page's timetable. A TimetableSet sets the whole week from its day on, so each later one would undo the
+// change unless it is changed too.
 import {fresh} from '../lib/api.js';
 
 /** @typedef {{weekday: number, slot: number, room?: string, week?: number, fromMinute?: number, toMinute?: number}} Hour */
@@ -56,7 +56,7 @@ export async function changeHour(where, {removed, added}) {
 	const isTaken = (/** @type {Hour} */ hour) => !isSameBell(hour, removed) && [...weeks.values()].flat().some(x => isSameBell(x, hour));
 	if (present.some(x => x.toMinute && x.weekday === added?.weekday && x.fromMinute === added.fromMinute && !isSameBell(x, removed)))
 		throw Error('Это занятие уже стоит в это время.');
-	// The number of an hour with its own times only tells it from the page's other hours.
+	// The number of an hour with its own times only distinguishes it from the page's other hours.
 	while (added?.toMinute && isTaken(added)) added = {...added, slot: added.slot + 1};
 	if (added && !isSameBell(added, removed) && present.some(x => isSameBell(x, added))) throw Error(THERE_ALREADY);
 	return [...weeks].flatMap(([from, week]) => {
@@ -64,7 +64,7 @@ export async function changeHour(where, {removed, added}) {
 			old = week.find(x => isSameBell(x, removed));
 		// A later timetable has this lesson elsewhere, and would get one more.
 		if (removed && !old) return [];
-		// A lesson of every second week stays one.
+		// A lesson that is held every second week keeps that rhythm.
 		return {day: from, timetableSet: {page, hours: added ? [...others, {...added, week: old?.week}] : others}};
 	});
 }

@@ -42,7 +42,7 @@ export async function readTimetable(fromDay, toDay, freeForPage) {
 	if (!pages.length) await checkRelease();
 	const people = [...pages.flatMap(page => page.teachers || []), ...lessons.flatMap(l => l.holders || [])];
 	const away = absencesOf(absences);
-	// Of two teachers of a page, the one who is away holds nothing.
+	// If a page has two teachers, the absent one does not hold the lesson.
 	for (const l of lessons) {
 		const present = l.holders?.filter(t => !absenceOn(away, t.person, l.day));
 		if (present?.length) l.holders = present;
@@ -83,11 +83,11 @@ export const isInRoom = (l, room) => !!room && l.room?.toLowerCase() === room.to
 export const isRequired = l => !l.page.subjectKind || l.page.subjectKind === 'SUBJECT_KIND_EXTRACURRICULAR';
 /** @param {{grade: number}} pupils a class or a page */
 export const isPrimary = ({grade}) => grade <= LAST_PRIMARY_GRADE;
-/** A page of one pupil has the child's name, so no paper for the wall shows it. @param {Page} page */
+/** A page of one pupil has the child's name, so no printout for the wall shows it. @param {Page} page */
 export const isOwnPage = page => +page.pupil > 0;
 /** @type {(page: Page, classId: string) => boolean} */
 export const isOfClass = (page, classId) => !!page.classIds?.includes(classId);
-/** Two pages of one class, one group or one pupil. @type {(a: Page, b: Page) => boolean} */
+/** Whether two pages belong to one class, one group or one pupil. @type {(a: Page, b: Page) => boolean} */
 export const haveSamePupils = (a, b) => /** @type {const} */ (['classId', 'group', 'pupil']).some(owner => +a[owner] && a[owner] === b[owner]);
 /** @type {(a: Page, b: Page) => boolean} */
 export const areSisterGroups = (a, b) =>

@@ -38,7 +38,7 @@ export function classesText({group, classIds = [], className}) {
 		grades = new Set([classes[0].grade, classes[classes.length - 1].grade]);
 	return classes.length <= 2 ? join(classes.map(c => c.name)) : `${[...grades].join('–')}-е`;
 }
-/** What tells a group from the others of its subject: «1 гр.» or «мальчики». It may be empty. @param {Page} page */
+/** The label of a group among the others of its subject: «1 гр.» or «мальчики». It may be empty. @param {Page} page */
 export function groupText({group, classIds, className, subjectName}) {
 	if (!+group || !classIds) return '';
 	const [, number] = /группа (\S+)$/i.exec(className) || [],
@@ -53,7 +53,7 @@ export const holderNames = (timetable, l) => join(holdersOf(l).map(person => sho
 
 /** «каб. 42», but «спортзал». @param {string} [room] */
 export const roomText = (room = '') => (/^\p{L}{4}/u.test(room) ? room : room && `каб.\u00a0${room}`);
-/** Empty for a lesson without a bell. @param {Lesson} l */
+/** The start time, or empty for a lesson without a bell. @param {Lesson} l */
 export const startText = l => (l.toMinute ? clock(l.fromMinute || 0) : '');
 /** @param {Lesson} l */
 export const timesText = l => (l.toMinute ? `${startText(l)}–${clock(l.toMinute)}` : '');

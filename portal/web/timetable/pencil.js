@@ -1,4 +1,4 @@
-// A change that is chosen by one click stays in pencil for three seconds, so that a slip reaches neither teachers nor families.
+// A change chosen by one click is a draft ("pencil") for three seconds, so a mistake reaches neither teachers nor families.
 import {link} from '../lib/api.js';
 import {me} from '../lib/me.js';
 import {append, dismiss} from '../lib/store.js';
@@ -17,7 +17,7 @@ export function makePencil({draw, load, complain}) {
 	/** @type {Change | undefined} */
 	let chosen;
 	let timer = 0;
-	/** Those that have gone to the journal, until the screen has read them back. @type {Map<Change, Promise<boolean>>} */
+	/** The changes that were sent to the journal, until the screen has read them back. @type {Map<Change, Promise<boolean>>} */
 	const sent = new Map();
 
 	/** @param {Change} change */
@@ -26,7 +26,7 @@ export function makePencil({draw, load, complain}) {
 		await entry.done;
 		if (entry.state === 'recorded')
 			await load().catch(error => complain(`Записано, но страница не обновилась. ${error.message}`));
-		// Whoever has left the screen finds the refusal under «Не записано».
+		// A user who has left the screen finds the refusal under «Не записано».
 		else if (complain(`Не записано. ${entry.why}`)) dismiss(entry);
 		return entry.state === 'recorded';
 	}
@@ -36,7 +36,7 @@ export function makePencil({draw, load, complain}) {
 		clearTimeout(timer);
 		return change;
 	}
-	/** Sends what is in pencil at once, and waits until all changes are recorded. False if one is refused or cannot be sent now. */
+	/** Sends the draft at once, and waits until all changes are recorded. False if one is refused or cannot be sent now. */
 	async function finish() {
 		const change = take();
 		if (change)
@@ -65,7 +65,7 @@ export function makePencil({draw, load, complain}) {
 		},
 		/** The lessons that the journal has not confirmed yet. */
 		drafts: () => [...sent.keys(), ...(chosen ? [chosen] : [])].flatMap(change => change.drafts),
-		/** Those of them that can still be rubbed out. */
+		/** The unconfirmed lessons that can still be undone without an entry. */
 		inPencil: () => chosen?.drafts || []
 	};
 }

@@ -37,7 +37,7 @@ export function popup(anchor, title, subtitle) {
 	};
 }
 
-/** Shows what comes, or why it has not come. @param {Popup} box @param {Promise<unknown>} kids */
+/** Shows the content when it arrives, or the error. @param {Popup} box @param {Promise<unknown>} kids */
 export const showLater = (box, kids) => kids.then(box.show, error => box.show(h('p.bad', {role: 'alert'}, error.message)));
 
 /**

@@ -16,7 +16,7 @@ import {popup, popupForm, showLater} from './popup.js';
 export const ROOM_LETTERS_MAX = 20;
 const OFFERS_MAX = 12;
 
-/** The journal keeps the rooms of a past day. @param {Lesson} l */
+/** The journal does not allow a change of room on a past day. @param {Lesson} l */
 export const mayChangeRoom = l => me.level >= LEVEL_OF_FAMILIES && l.day >= today();
 /** @param {Lesson} l @param {string} room @returns {Api.NewEvent} */
 export const roomEvent = (l, room) => ({day: l.day, lessonRoomSet: {page: l.page.page, slot: l.slot, room}});

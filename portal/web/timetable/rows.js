@@ -12,7 +12,7 @@ import {startOf} from './lessons.js';
  */
 
 const SLOTS_OF_WEEK = 7;
-/** A lesson that begins further from the bell of its number would stand above an earlier one, or below a later one. */
+/** A lesson that begins further from the bell of its number would be shown above an earlier one, or below a later one. */
 const NEAR_BELL_MINUTES = 20;
 
 /** @param {Lesson} l */

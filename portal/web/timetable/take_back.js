@@ -17,7 +17,7 @@ const isSame = (a, b) => !!a && a.entryId === b?.entryId && a.event === b.event;
 const hasDays = days => days.fromDay <= days.toDay;
 /** @type {(a: Days, b: Days) => Days} */
 const common = (a, b) => ({fromDay: Math.max(a.fromDay, b.fromDay), toDay: Math.min(a.toDay, b.toDay)});
-/** What is left of the days, in at most two parts. @type {(days: Days, lost: Days) => Days[]} */
+/** The days that remain after removing the lost ones, in at most two ranges. @type {(days: Days, lost: Days) => Days[]} */
 export const without = (days, lost) =>
 	[
 		{fromDay: days.fromDay, toDay: Math.min(days.toDay, addDays(lost.fromDay, -1))},

@@ -39,7 +39,7 @@ const WITH_OWN_ROOM = /^(физическая культура|физкульт�
 
 // ---- changes ----
 
-/** A room that came with a substitute goes when that substitute does. @param {Lesson} l @param {Api.EventRef} [set] */
+/** A room set with a substitute is removed with that substitute. @param {Lesson} l @param {Api.EventRef} [set] */
 const hasRoomFrom = (l, set) => !!set && l.roomChange?.entryId === set.entryId && mayChangeRoom(l);
 
 /**
@@ -263,7 +263,7 @@ export function waysFor(timetable, l) {
 			.flatMap(other => (mayChangePlaces(timetable, l, other) && swap(timetable, l, other)) || [])
 			.sort((a, b) => +a.hasFlaw - +b.hasFlaw),
 		cancel = mayMove(l) ? cancelWay(timetable, l) : undefined;
-	// The proposal keeps the subject if it can. Older pupils rather have a shorter day than a teacher waits for hours, or comes from home.
+	// The proposal keeps the subject if it can. A shorter day for older pupils beats a teacher's long wait or trip from home.
 	const proposals = [
 		wholeDay,
 		colleague?.isOfStage && colleague.isNear && teacher,
@@ -287,8 +287,8 @@ async function readChange(ref) {
 }
 
 /**
- * The voids that take back the last change of a lesson, with the room that came with it. The parts of a swap go together, and so
- * do the lessons of a combined class. Any other substitution goes alone.
+ * The voids that take back the last change of a lesson, with the room that came with it. The parts of a swap are undone
+ * together, and so are the lessons of a combined class. Any other substitution goes alone.
  * @param {Timetable} timetable
  * @param {Lesson} l
  * @param {(text: string) => void} warn

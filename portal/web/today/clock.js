@@ -1,4 +1,4 @@
-// The week by the clock. Minutes place a lesson, and never its number, because shifts and classes have other bells.
+// The week by the clock. A lesson is placed by its time, never by its number, because shifts and classes differ in bells.
 import {bellsOf, SHIFT_NAMES} from '../lib/bells.js';
 import {clock, moment, now, today, WD, weekday} from '../lib/dates.js';
 import {classOf} from '../lib/me.js';
@@ -35,7 +35,7 @@ export const bellsOfLesson = l => bellsOf({...classOf(l.page.classId), shift: l.
 export function marginOf(lessons) {
 	/** @type {{shift: number, bells: Api.Bell[]}[]} */
 	const parts = [];
-	// The first shift may end after the second one begins. Then its last bells give way.
+	// The first shift may end after the second one begins. Then its last bells are left out.
 	for (const shift of [3, 2, 1]) {
 		const own = lessons.filter(l => (l.shift || 1) === shift),
 			sets = own.flatMap(l => bellsOfLesson(l) || []),
@@ -65,14 +65,14 @@ export function inLanes(lessons) {
 	return groups.flatMap(group => group.map(one => ({...one, lanes: Math.max(...group.map(other => other.lane)) + 1})));
 }
 
-/** The page's policy forbids the attribute `style`. @param {HTMLElement} el @param {Record<string, number>} values */
+/** The content security policy forbids the attribute `style`. @param {HTMLElement} el @param {Record<string, number>} values */
 function styled(el, values) {
 	for (const [name, value] of Object.entries(values)) el.style.setProperty(`--${name}`, String(value));
 	return el;
 }
 
 /**
- * Lessons without a bell stand under their day.
+ * Lessons without a bell are shown under their day.
  * @template {Lesson} T
  * @param {number[]} days
  * @param {T[]} lessons

@@ -35,7 +35,7 @@ export const TO_COLLEGE = 'LEAVING_REASON_COLLEGE',
 	TO_FAMILY = 'LEAVING_REASON_FAMILY_EDUCATION',
 	ELSEWHERE = 'LEAVING_REASON_OTHER',
 	FINISHED = 'LEAVING_REASON_GRADUATED';
-/** Where a pupil of any grade may leave for. */
+/** The destinations for which a pupil of any grade may leave. */
 export const waysOut = () => [TO_SCHOOL, ...(me.level >= LEVEL_OF_FAMILIES ? [TO_FAMILY] : []), ELSEWHERE];
 /** @param {string} next */
 export const isLeaving = next => next.startsWith('LEAVING_REASON_');
@@ -85,13 +85,13 @@ function recordedIn(stage, p) {
 	/** @type {Partial<Record<Api.PupilPlace, string>>} */
 	const byPlace = {[MOVED]: p.nextClassName, [LEFT]: wayOut, [WAITING]: p.decided?.nextClass},
 		next = byPlace[p.place] || '';
-	// A journal that keeps no decisions has all that it can get when the pupil has a place.
+	// If the journal keeps no decisions, nothing is left to record once the pupil has a place.
 	return {decision: p.decided?.decision || (next && !keepsDecisions() && stage.propose(p)) || '', next};
 }
 /** @type {(a: Choice, b: Choice) => boolean} */
 const isSame = (a, b) => a.decision === b.decision && a.next === b.next;
 
-/** The file for the list loader. An empty cell keeps what is recorded. @param {string[][]} rows */
+/** The file for the import. An empty cell keeps what is recorded. @param {string[][]} rows */
 export const tableOf = rows =>
 	[['pupil', 'decision', 'nextClass', 'leaving', 'destination'], ...rows]
 		.map(row => `${row.map(cell => `"${cell.replaceAll('"', '""')}"`).join(';')}\n`)
@@ -160,7 +160,7 @@ export async function readChoices(stage) {
 		save();
 	}
 
-	// A load goes on after its window is closed, and a colleague may have decided meanwhile.
+	// An import continues after its window is closed, and a colleague may have decided meanwhile.
 	for (const [id, choice] of Object.entries(chosen)) {
 		const p = pupils.find(x => x.pupil === id);
 		if (!p || isSame(choice, proposed(p)) || (!choice.decision && recorded(p).decision)) delete chosen[id];

@@ -138,7 +138,7 @@ export async function endingSteps({year, periods}, {pupils, closedAtMs}) {
 	const closing = {
 		title: 'Закрытие года и архив',
 		due: summerDay(year, 630),
-		// A journal of an earlier level does not register archives.
+		// A journal of an earlier feature level does not register archives.
 		isDone: keepsDecisions() ? archived > 0 : closedAtMs > 0,
 		isBegun: closedAtMs > 0,
 		doneOn: dayOf(closedAtMs),

@@ -4,7 +4,7 @@ import {fill, h} from '../lib/ui.js';
 import {isClosed, retakesYear} from '../lib/years.js';
 
 /**
- * What a screen says of the retakes of a year, from its May on. The screen does not wait for it, and works without it.
+ * A screen's text about the retakes of a year, from its May on. The screen does not wait for it, and works without it.
  * @param {'forTeacher' | 'forFamily' | 'outdated'} part
  * @param {import('../lib/years.js').Year} [year]
  * @param {string} [pupil]

@@ -1,4 +1,4 @@
-// What the tables of decisions share: the fields of a pupil, the bar with protocol and order, and the way to the list loader.
+// What the tables of decisions share: the fields of a pupil, the bar with protocol and order, and the way to the import.
 import {addDays, dayInput, parseDay, today} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {button, dayField, fill, h, join, many, select} from '../lib/ui.js';
@@ -65,7 +65,7 @@ export const levelLine = () =>
 	);
 
 /**
- * What is not recorded yet stands in italics.
+ * A value that is not recorded yet is shown in italics.
  * @param {Meeting} m
  * @param {Pupil} p
  * @param {'decision' | 'next'} part
@@ -193,7 +193,7 @@ function answersOf(form) {
 }
 
 /**
- * The bar below a table. It asks only for the papers that the changes need.
+ * The bar below a table. It asks only for the documents that the changes need.
  * @param {Meeting} m
  * @param {Pupil[]} pupils those of the table
  * @param {unknown} said

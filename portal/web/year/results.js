@@ -1,4 +1,4 @@
-// The results of a school year as the journal tells them. proto/zhurnal/v1/year_results.proto explains the fields.
+// The results of a school year as the journal returns them. proto/zhurnal/v1/year_results.proto explains the fields.
 import {call} from '../lib/api.js';
 import {dayOf, parseDay, today} from '../lib/dates.js';
 import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
@@ -69,20 +69,20 @@ export async function turnsToEndingYear() {
 
 /** @param {Pupil} p */
 export const openDebts = p => p.debts.filter(debt => !debt.settled);
-/** With those of earlier years that still stand at a conditional promotion. @param {Pupil} p */
+/** The pupil's debts, including those of earlier years that remain from a conditional promotion. @param {Pupil} p */
 export const allDebts = p => [...p.earlierDebts, ...p.debts];
 /** @param {Pupil} p */
 export const allOpenDebts = p => allDebts(p).filter(debt => !debt.settled);
 /** @param {Pupil} p */
 export const isConditional = p => p.decided?.decision === CONDITIONAL;
-/** Who has left, or whose parents have chosen another way, retakes nothing. @param {Pupil} p */
+/** A pupil who has left, or whose parents have chosen another way, retakes nothing. @param {Pupil} p */
 export const mustRetake = p =>
 	openDebts(p).length > 0 && p.place !== LEFT && !PARENTS_CHOICES.includes(p.decided?.decision || '');
 /** @param {Pupil} p */
 export const mayLift = p => isConditional(p) && p.place !== LEFT && p.proposal === PROMOTED;
 /** @param {Pupil} p */
 export const isLeftBehind = p => p.place === WAITING || p.place === UNDECIDED;
-/** The class was chosen before the next year was opened. @param {Pupil} p */
+/** Whether the class was chosen before the next year was opened. @param {Pupil} p */
 export const isWaiting = p => p.place === WAITING;
 
 /** @param {Debt} debt */

@@ -24,7 +24,7 @@ import {
  */
 
 /**
- * Tells of the debtors of a year, and first of each earlier year whose debts they still have.
+ * Reports the debtors of a year, and first of each earlier year whose debts they still have.
  * @param {(year: Year, debtors: Pupil[]) => unknown} tell
  * @param {Year} year
  * @param {string} [pupil]

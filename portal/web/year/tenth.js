@@ -1,4 +1,4 @@
-// Who of the ninth classes goes on to grade 10, and where the others go. Nobody is ticked beforehand.
+// Which pupils of grade 9 go on to grade 10, and where the others go. Nobody is ticked beforehand.
 import {dayText} from '../lib/dates.js';
 import {button, h, heads, join, pupilCount, region} from '../lib/ui.js';
 import {caption, grouped, twoNames} from '../lib/desk.js';
@@ -37,7 +37,7 @@ function row(m, p, tenths) {
 			hasTick && h('td.c.none', '–'),
 			h('td.none', h('a', {href: `#/council/${p.classId}`}, join([decisionText(was.decision), nextText(was.next)]) || 'Решить'))
 		);
-	// A recorded place can be changed, but only the undoing of its load leaves the pupil without one.
+	// A recorded place can be changed, but only the undoing of its import leaves the pupil without one.
 	const unticked = gradeIn(was.next) ? TO_COLLEGE : was.next,
 		tick = h('input', {
 			type: 'checkbox',
@@ -65,7 +65,7 @@ function row(m, p, tenths) {
 
 /** @param {Meeting} m */
 function tenthsOf(m) {
-	// The applications decide how many there are, so last year's classes give only the names.
+	// The applications decide how many classes there are, so last year's classes give only the names.
 	const names = new Set([...m.formedIn(GRADE), ...m.pupils.filter(p => goesOn(m, p)).map(p => m.of(p).next)]);
 	for (const name of [...m.classesIn(GRADE), ...Array.from(LETTERS, letter => GRADE + letter)])
 		if (names.size < (+m.typed.tenths || 1)) names.add(name);
