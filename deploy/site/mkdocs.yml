@@ -9,9 +9,6 @@ theme:
   features: [navigation.tabs, navigation.sections, search.highlight]
 extra:
   homepage: index.html
-plugins:
-  - search:
-      lang: [en, ru]
 markdown_extensions:
   - tables
   - sane_lists
