@@ -102,7 +102,7 @@ later_scripts = $(filter-out %.c $(TIER_quick),$(1))
 groups_for  = $(if $(filter $(WITH_NODE),$(call later_scripts,$(1))),node) \
               $(if $(filter tests/browser/%,$(1)),browser) $(if $(filter %/test_sumdb.py,$(1)),go) \
               $(if $(filter %/test_clients.py %/test_client_sources.py,$(1)),clients) \
-              $(if $(filter %/test_openid.py,$(1)),openid) \
+              $(if $(filter %/test_openid.py,$(1)),openid) $(if $(filter %/test_site.sh,$(1)),docs) \
               $(if $(filter %/test_other_browsers.py,$(1)),other-browsers)
 
 define test_dir
@@ -148,7 +148,7 @@ test: $(call needed_by,$(CHOSEN))
 # The later tiers. Each step is one call of make. All packages are installed before the first step.
 .PHONY: test-system test-long test-all
 NEEDED += $(call goal,test-system test-long test-all test-release,node browser go clients) \
-          $(call goal,test-long test-all test-release,libpq package machines openid other-browsers)
+          $(call goal,test-long test-all test-release,libpq package machines docs openid other-browsers)
 LONG_STEPS := 'test TIERS=long' bench-programs test-packages
 ALL_STEPS  := test test-system sanitize $(LONG_STEPS)
 test-system: deps
