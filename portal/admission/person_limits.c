@@ -68,12 +68,12 @@ struct places *person_limits_take(struct person_limits *person_limits,
     return places;
 }
 
-void places_give_back(void *taken)
+void places_give_back(void *places)
 {
-    struct places *places = taken;
-    assert(places->share->places >= places->count);
-    places->share->places -= places->count;
-    free(places);
+    struct places *taken = places;
+    assert(taken->share->places >= taken->count);
+    taken->share->places -= taken->count;
+    free(taken);
 }
 
 void person_limits_deinit(struct person_limits *person_limits)
