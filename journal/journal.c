@@ -164,7 +164,7 @@ int journal_open(struct journal *journal, const char *path, uint32_t group,
         levels_init(&journal->levels, &zhurnal__v1__draft__descriptor, levels_messages) !=
             STATUS_OK) {
         journal_close(journal, false);
-        status = error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        status = error_no_memory(err);
     }
     return status;
 }

@@ -192,7 +192,7 @@ static int hand_over(struct portal_config *config, const char *address, struct e
     struct courier *courier = mailbox != NULL ? courier_open(config, NULL) : NULL;
     if (courier == NULL) {
         mailbox_destroy(mailbox);
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     mailbox_configure(
         mailbox, config, wall_clock_ms()); /* It learns of a block from the portal's file. */

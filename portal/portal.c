@@ -78,7 +78,7 @@ int portal_reload(struct portal *portal, const struct portal_config *config, str
     struct portal_config *own = &portal->config;
     struct portal_config *wanted = malloc(sizeof *wanted);
     if (wanted == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     int status = portal_read_keys(config, own->school, &keys, err);
     if (status == STATUS_OK) {
@@ -131,7 +131,7 @@ int portal_open(struct portal *portal, const struct portal_config *config, uint6
     login_limits_init(&portal->login_limits);
     portal->config.contacts = contacts_create();
     if (portal->config.contacts == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     int status = portal_read_keys(config, school, &portal->keys, err);
     if (status == STATUS_OK) {
@@ -153,8 +153,7 @@ int portal_start(struct portal *portal, struct error *err)
     portal->listeners = portal->sign_outs != NULL
         ? listeners_open(portal->loop, portal->cluster, portal->config.school)
         : NULL;
-    return portal->listeners != NULL ? start_notifications(portal, err)
-                                     : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    return portal->listeners != NULL ? start_notifications(portal, err) : error_no_memory(err);
 }
 
 void portal_close(struct portal *portal)

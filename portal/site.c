@@ -68,7 +68,7 @@ static int add_school(struct site *site, uint64_t id, struct error *err)
     struct site_school *school = calloc(1, sizeof *school);
     struct site_school *after = TAILQ_FIRST(&site->schools);
     if (school == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     while (after != NULL && after->portal.config.school < id) {
         after = TAILQ_NEXT(after, link);
@@ -534,7 +534,7 @@ int site_open(struct site *site, const struct portal_config *config, struct erro
     return site->has_loop && site->district != NULL && site->probe != NULL &&
             site->alerts != NULL && site->mailbox != NULL
         ? district_renew(site->district, &site->certificate, err)
-        : error_set(err, STATUS_NO_MEMORY, "out of memory");
+        : error_no_memory(err);
 }
 
 void site_close(struct site *site)

@@ -116,7 +116,7 @@ static int connect_to(
         .handshake_timeout_ms = channel->options.connect_timeout_ms};
     struct channel_connection *connection = calloc(1, sizeof *connection);
     if (connection == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     connection->channel = channel;
     connection->http2 = http2_connect(channel->loop, address, &options, connection, err);
@@ -363,7 +363,7 @@ int rpc_channel_open(struct rpc_channel **channel, uv_loop_t *loop,
     }
     struct rpc_channel *c = create(loop, options);
     if (c == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     /* On a working loop these calls always succeed. */
     (void)uv_timer_init(loop, &c->timer);

@@ -242,7 +242,7 @@ static int begin(
     }
     draft->removed = malloc((present->n_removed + 1) * sizeof *draft->removed);
     if (draft->removed == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     if (present->n_removed > 0) {
         memcpy(draft->removed, present->removed, present->n_removed * sizeof *draft->removed);
@@ -259,7 +259,7 @@ static int finish(struct draft *draft, const char *who, const char *why, uint8_t
     *size = zhurnal__peer__v1__membership__get_packed_size(&draft->next);
     *payload = malloc(*size);
     if (*payload == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     zhurnal__peer__v1__membership__pack(&draft->next, *payload);
     return STATUS_OK;

@@ -246,7 +246,7 @@ int ini_split(struct ini *ini, struct bytes content, struct error *err)
     char *text = decode(content, &ini->arena, &size);
     if (text == NULL) {
         return ini->arena.status != STATUS_OK
-            ? error_set(err, STATUS_NO_MEMORY, "out of memory")
+            ? error_no_memory(err)
             : error_set(err, STATUS_INVALID, "the file is not valid text: save it as UTF-8");
     }
     char *const end = text + size;
@@ -255,7 +255,7 @@ int ini_split(struct ini *ini, struct bytes content, struct error *err)
         char *stop = memchr(text, line_end, (size_t)(end - text));
         stop = stop != NULL ? stop : end;
         if (!add_line(ini, text, stop, number, &room)) {
-            return error_set(err, STATUS_NO_MEMORY, "out of memory");
+            return error_no_memory(err);
         }
         text = stop + 1;
     }

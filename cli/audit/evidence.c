@@ -46,7 +46,7 @@ int evidence_add(struct evidence_list *list, struct evidence *piece, struct erro
         return is_full
             ? error_set(err, STATUS_TOO_LARGE,
                   "one run compares at most %d reports and checkpoints", EVIDENCE_PIECES_MAX)
-            : error_set(err, STATUS_NO_MEMORY, "out of memory");
+            : error_no_memory(err);
     }
     list->pieces = grown;
     list->pieces[list->count++] = *piece;
@@ -115,7 +115,7 @@ int evidence_add_held(struct evidence_list *list, const char *directory,
     *held = (struct witness_copy){0};
     int status = witness_times_read(kept, &piece.times, err);
     if (status == STATUS_OK && !add_time(&piece, last_s)) {
-        status = error_set(err, STATUS_NO_MEMORY, "out of memory");
+        status = error_no_memory(err);
     }
     if (status != STATUS_OK) {
         free_piece(&piece);

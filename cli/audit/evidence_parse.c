@@ -134,7 +134,7 @@ static int kept_text_read(struct bytes file, struct buffer *plain, struct error 
     }
     char *text = (char *)buffer_reserve(plain, file.size + 1);
     if (text == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     narrow(file, text);
     undo_quoted_printable(text);
@@ -212,7 +212,7 @@ static bool add_line(struct buffer *text, const char *before, const char *word)
 
 static int no_memory(const struct parser *p)
 {
-    return error_set(p->err, STATUS_NO_MEMORY, "out of memory");
+    return error_no_memory(p->err);
 }
 
 /* ---- checkpoints and receipts ---- */

@@ -73,7 +73,7 @@ static int take_block(struct backup_chain *chain, const struct backup_pass *pass
     size_t count = 0;
     struct record *records = calloc(backup->count + 1, sizeof *records);
     if (records == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     while (count < backup->count && backup_record(backup, &records[count], err)) {
         count++;

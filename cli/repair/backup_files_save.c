@@ -95,7 +95,7 @@ static int write_list(const struct pulling *p, struct error *err)
             bsearch(&all->at[i], before.at, before.count, sizeof *before.at, stored_file_compare) !=
                 NULL;
         if (!is_listed && !stored_files_add(&fresh, &all->at[i])) {
-            status = error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+            status = error_no_memory(err);
         }
     }
     if (status == STATUS_OK && (fresh.count > 0 || p->head->has_list)) {

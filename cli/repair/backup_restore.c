@@ -74,7 +74,7 @@ enum {
 
 static int no_memory(struct error *err)
 {
-    return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+    return error_no_memory(err);
 }
 
 /* ---- the signed settings of --tls ---- */

@@ -138,7 +138,7 @@ static int copy_chains_read(struct copy_chains *chains, const char *directory,
     chains->at = calloc(catalogue->count + 1, sizeof *chains->at);
     chains->of_link = calloc(catalogue->count + 1, sizeof *chains->of_link);
     if (chains->at == NULL || chains->of_link == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     if (catalogue->count > 1) {
         qsort(catalogue->links, catalogue->count, sizeof *catalogue->links, newest_first);

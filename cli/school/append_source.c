@@ -105,7 +105,7 @@ static int next_delimited(struct append_source *source, struct append_item *item
     }
     item->request = malloc(item->size + sizeof check_only);
     if (item->request == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     if (fread(item->request, 1, item->size, source->json.file) != item->size) {
         free(item->request);

@@ -99,7 +99,7 @@ static int take_registration(const Zhurnal__V1__Fact *fact, struct error *err)
     arena_init(&arena, ENTRY_ARENA_LIMIT);
     int status = extract_make_registration(fact->event, fact->ref->entry_id.data, &arena, &record)
         ? take(NULL, &record, &(struct verdict){.outcome = VERDICT_ACCEPTED}, err)
-        : error_set(err, STATUS_NO_MEMORY, "out of memory");
+        : error_no_memory(err);
     arena_reset(&arena);
     return status;
 }

@@ -84,7 +84,7 @@ static int check_sums(struct checker *c, const uint8_t *trusted)
     struct bytes rest;
     bool *is_listed = calloc(c->files.count + 1, sizeof *is_listed);
     if (is_listed == NULL) {
-        return error_set(c->err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(c->err);
     }
     int status = read_file(c, ARCHIVE_SUMS, &rest);
     sha256_of(rest, c->found->sums_sha256);
@@ -281,7 +281,7 @@ static int check_entry(struct checker *c, const struct archive_entry *entry, uin
     found->last_ms = (int64_t)wire_scalar(entry->payload, ENTRY_RECORDED_AT, 0);
     return archive_entry_note_erased(entry, &c->names, &c->erasures) == STATUS_OK
         ? STATUS_OK
-        : error_set(c->err, STATUS_NO_MEMORY, "out of memory");
+        : error_no_memory(c->err);
 }
 
 static bool comes_next(const struct entry_file *file, uint64_t n)
@@ -326,7 +326,7 @@ int archive_check(struct archive_files files, const struct archive_trust *trust,
 {
     struct checker *c = calloc(1, sizeof *c);
     if (c == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     *findings = (struct archive_findings){0};
     c->files = files;

@@ -50,7 +50,7 @@ struct archive_member *archive_add(struct year_archive *a, const char *name, str
 
 int archive_status(const struct year_archive *a, struct error *err)
 {
-    return a->lasting.status != STATUS_OK ? error_set(err, STATUS_NO_MEMORY, "out of memory")
+    return a->lasting.status != STATUS_OK ? error_no_memory(err)
         : a->has_failed
         ? error_set(err, STATUS_IO, "a temporary file cannot be written: is %s full?", P_tmpdir)
         : STATUS_OK;

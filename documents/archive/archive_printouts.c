@@ -133,7 +133,7 @@ static int write_printout(struct year_archive *a, struct error *err)
     }
     char *html = printout_html(a->printout, NULL);
     if (html == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     struct archive_member *member = archive_add(a, name, bytes_of_text(html));
     free(html);
@@ -173,7 +173,7 @@ static int begin_printout(struct year_archive *a, struct error *err)
         .role = a->actor.role,
         .level = archive_drawn_level(&a->drawn),
         .as_of = a->drawn.index});
-    return a->printout != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    return a->printout != NULL ? STATUS_OK : error_no_memory(err);
 }
 
 /* The QR code has the archive's checkpoint, unless an older node may have shown newer data. */
@@ -193,7 +193,7 @@ static int give_checkpoint(struct year_archive *a, struct error *err)
     proof.checkpoint = (char *)(uintptr_t)a->note;
     return encode_message(&proof.base, &a->lasting, &encoded)
         ? calls->take(calls->arg, encoded, err)
-        : error_set(err, STATUS_NO_MEMORY, "out of memory");
+        : error_no_memory(err);
 }
 
 static int ask_next(struct year_archive *a, struct error *err)

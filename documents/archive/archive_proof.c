@@ -109,7 +109,7 @@ static int take_entry(struct year_archive *a, struct bytes message, struct error
     }
     a->is_outdated |= changes_blocks && entry.index > a->drawn.index;
     status = status == STATUS_OK && is_wanted ? write_entry(a, entry) : status;
-    return status == STATUS_OK ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    return status == STATUS_OK ? STATUS_OK : error_no_memory(err);
 }
 
 static int end_stream(void *arg, struct error *err)

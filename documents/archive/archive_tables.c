@@ -119,5 +119,5 @@ int archive_tables_begin(struct year_archive *a, struct error *err)
         .is_first_format = a->drawn.format == ARCHIVE_FORMAT_FIRST,
         .sink = &a->sink});
     a->take = take;
-    return a->export != NULL ? ask_next(a, err) : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    return a->export != NULL ? ask_next(a, err) : error_no_memory(err);
 }

@@ -372,8 +372,8 @@ int year_archive_zip(const struct year_archive *a, FILE **zip, struct error *err
         (void)snprintf(paths + i * PATH_SIZE, PATH_SIZE, "%s/%s", a->name, a->files[i].name);
         members[i] = (struct zip_member){.name = paths + i * PATH_SIZE, .bytes = a->files[i].bytes};
     }
-    int status = has_memory ? zip_file_pack(members, a->file_count, zip, err)
-                            : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    int status =
+        has_memory ? zip_file_pack(members, a->file_count, zip, err) : error_no_memory(err);
     free(members);
     free(paths);
     return status;

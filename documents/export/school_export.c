@@ -115,7 +115,7 @@ static const char *book_name(struct school_export *x)
 static int end_year(struct school_export *x, struct error *err)
 {
     if (!year_results_write(x)) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     x->year_at = find_year(x, x->year_at->next);
     if (x->options.sink != NULL) {
@@ -210,7 +210,7 @@ static int take_page(
     const struct export_page *page = x->pages[x->page_at];
     page_rows_write(x, page, answer);
     if (!year_results_take(x, page, answer)) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     if (answer->next_day > x->get_page.from_day) {
         x->get_page.from_day = answer->next_day;

@@ -252,7 +252,7 @@ static int take_rest(
     }
     submission->personal = arena_alloc(arena, count * sizeof(struct Zhurnal__V1__Personal *));
     if (submission->personal == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     struct wire_reader reader = wire_reader_of(raw);
     struct wire_field field;

@@ -159,7 +159,7 @@ bool reading_may_read_phone(struct reading *reading, uint64_t person)
 
 int reading_no_memory(struct reading *reading)
 {
-    return error_set(reading->err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+    return error_no_memory(reading->err);
 }
 
 static bool is_bound(uint32_t day)

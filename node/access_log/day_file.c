@@ -70,7 +70,7 @@ int day_files_list(const char *folder, struct day_files *days, struct error *err
         free(names[i]);
     }
     free((void *)names);
-    return days->at != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    return days->at != NULL ? STATUS_OK : error_no_memory(err);
 }
 
 int day_files_check_room(const char *path, uint64_t size, struct error *err)

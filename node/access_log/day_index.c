@@ -172,7 +172,7 @@ static int save_index(
     int status = buffer_append(&file, head, sizeof *head) == STATUS_OK &&
             buffer_append(&file, entries.data, entries.size) == STATUS_OK
         ? file_replace(path, buffer_bytes(&file), FILE_PRIVATE, err)
-        : error_set(err, STATUS_NO_MEMORY, "out of memory");
+        : error_no_memory(err);
     buffer_deinit(&file);
     return status;
 }

@@ -90,7 +90,7 @@ static int day_sizes_add(struct day_sizes *sizes, const char *folder, struct err
         ok = add(sizes, days.at[i], day_file_size(folder, days.at[i]));
     }
     free(days.at);
-    return ok ? status : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    return ok ? status : error_no_memory(err);
 }
 
 /* Writes the folder's file `sizes`, without the first `skipped` days. */
@@ -104,7 +104,7 @@ static int day_sizes_save(
     uint8_t *file = calloc(sizes->count + 1, ROW);
     size_t size = 0;
     if (file == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     for (size_t i = skipped; i < sizes->count; i++, size += ROW) {
         put_u64_be(file + size, sizes->at[i].day);
@@ -300,7 +300,7 @@ int reads_folders_search(const struct reads_folders *folders, struct found_reads
         .day = {.each = take_line, .arg = &search}};
     uint32_t *keys = keys_of(found->filter, &search.day.key_count);
     if (keys == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     search.day.keys = keys;
     int status = each_folder(folders, search_folder, &search, err);

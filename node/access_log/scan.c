@@ -68,7 +68,7 @@ static void answer_member(struct reads_scan *scan)
     struct arena arena;
     arena_init(&arena, READ_ARENA_LIMIT);
     if (scan->err.status == STATUS_OK && !found_to_answer(&scan->found, &arena, &answer)) {
-        error_set(&scan->err, STATUS_NO_MEMORY, "out of memory");
+        error_no_memory(&scan->err);
     }
     if (scan->err.status == STATUS_OK) {
         rpc_call_reply(scan->call, &answer.base);

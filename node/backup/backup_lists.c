@@ -104,7 +104,7 @@ static int write_list(const struct backup_copies *copies, struct stored_files *l
         }
         kept->at[count++] = kept->at[i];
         if (!stored_files_add(listed, &kept->at[i])) {
-            return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+            return error_no_memory(err);
         }
     }
     kept->count = count;

@@ -96,7 +96,7 @@ static int find_chains(struct backup_round *round, bool is_measured, struct erro
     if (status == STATUS_OK &&
         !own_chains_begin(&round->chains, &round->own, &round->moment.others,
             is_measured ? &round->head : NULL)) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     for (size_t i = 0; status == STATUS_OK && i < round->chains.count; i++) {
         struct own_chain *chain = &round->chains.at[i];

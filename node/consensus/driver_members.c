@@ -287,8 +287,7 @@ int driver_change(
     }
     if (status == STATUS_OK) {
         struct payload *payload = payload_create(data, size);
-        status = payload != NULL ? submit(d, payload, index, err)
-                                 : error_set(err, STATUS_NO_MEMORY, "out of memory");
+        status = payload != NULL ? submit(d, payload, index, err) : error_no_memory(err);
         payload_unref(payload);
     }
     free(data);

@@ -96,7 +96,7 @@ static int write_copy(struct files *files, const struct stored_file *file, struc
     }
     uint8_t *copy = beside->head.sealed ? malloc(size) : data;
     if (copy == NULL) {
-        status = error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        status = error_no_memory(err);
     } else if (beside->head.sealed) {
         status =
             backup_copy_seal(file, bytes_of(data, file->size), beside->head.recipient, copy, err);

@@ -345,7 +345,7 @@ static struct put *begin(struct rpc_call *call, const Zhurnal__V1__PutFileReques
     }
     put->data = malloc(request->size);
     if (put->data == NULL) {
-        error_set(&err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        error_no_memory(&err);
         rpc_call_fail(call, &err);
         return NULL;
     }

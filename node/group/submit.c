@@ -339,7 +339,7 @@ static struct payload *stamp(struct call *call, struct error *err)
     }
     struct payload *payload = payload_create(encoded, size);
     if (payload == NULL) {
-        error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        error_no_memory(err);
     }
     free(encoded);
     return payload;

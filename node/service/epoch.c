@@ -50,7 +50,7 @@ static void refuse(struct rpc_call *call, uint64_t asked, const struct epoch_cha
     if (epoch_changed_encode(changed, err.text, &details) == STATUS_OK) {
         rpc_call_finish(call, GRPC_FAILED_PRECONDITION, err.text, buffer_bytes(&details));
     } else {
-        error_set(&err, STATUS_NO_MEMORY, "out of memory");
+        error_no_memory(&err);
         rpc_call_fail(call, &err);
     }
     buffer_deinit(&details);

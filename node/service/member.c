@@ -151,7 +151,7 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     }
     struct changing *changing = calloc(1, sizeof *changing);
     if (changing == NULL) {
-        error_set(&err, STATUS_NO_MEMORY, "out of memory");
+        error_no_memory(&err);
         rpc_call_fail(call, &err);
         return;
     }

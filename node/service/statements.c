@@ -88,7 +88,7 @@ static int find_place(struct statements *statements, const struct signed_setting
     }
     *found = calloc(1, sizeof **found);
     if (*found == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     (*found)->statement.school = statement->school;
     (*found)->statement.key = statement->key;

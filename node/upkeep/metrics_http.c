@@ -197,7 +197,7 @@ int metrics_http_open(struct metrics_http **scrape, uv_loop_t *loop,
     struct metrics_http *s = calloc(1, sizeof *s);
     *scrape = NULL;
     if (s == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     s->options = *options;
     s->tcp.data = s;

@@ -72,7 +72,7 @@ static void make_on_pool(void *arg)
     struct archiving *job = arg;
     job->archive = year_archive_create(&job->options);
     if (job->archive == NULL) {
-        job->status = error_set(&job->err, STATUS_NO_MEMORY, "out of memory");
+        job->status = error_no_memory(&job->err);
         return;
     }
     const struct document_calls *calls = year_archive_calls(job->archive);

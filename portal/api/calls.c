@@ -48,7 +48,7 @@ static int put_actor(ProtobufCMessage *message, const struct portal_session *ses
     if (*actor == NULL) {
         *actor = arena_alloc(arena, sizeof **actor);
         if (*actor == NULL) {
-            return error_set(err, STATUS_NO_MEMORY, "out of memory");
+            return error_no_memory(err);
         }
         zhurnal__v1__actor__init(*actor);
     }

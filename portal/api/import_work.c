@@ -71,7 +71,7 @@ int import_work_read_body(struct import_work *work, struct bytes body, struct er
     work->options.is_russian = true;
     work->options.takes_back = work->taken_back != 0 || work->task == IMPORT_LIST;
     if (rest > 0 && buffer_append(&work->content, end + 1, rest) != STATUS_OK) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     return read_files(work, err);
 }

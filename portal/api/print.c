@@ -148,7 +148,7 @@ static int write_html(void *arg, struct error *err)
     write_policy(printout_style(print->printout), print->policy);
     write_bar(print, bar);
     print->html = printout_html(print->printout, bar);
-    return print->html != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    return print->html != NULL ? STATUS_OK : error_no_memory(err);
 }
 
 static void on_done(void *arg, const struct nodes_answer *refusal)

@@ -18,7 +18,7 @@ int nodes_blocking_open(
 {
     *caller = (struct nodes_blocking){0};
     if (uv_loop_init(&caller->loop) != 0) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     (void)uv_async_init(&caller->loop, &caller->wake, NULL);
     (void)uv_timer_init(&caller->loop, &caller->timer);

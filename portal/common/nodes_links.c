@@ -190,7 +190,7 @@ int nodes_open(struct nodes **out, uv_loop_t *loop, struct contacts *contacts, s
 {
     struct nodes *cluster = calloc(1, sizeof *cluster);
     if (cluster == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     *out = cluster;
     cluster->loop = loop;

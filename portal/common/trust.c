@@ -97,7 +97,7 @@ int trust_open(struct trust **trust, const struct portal_config *config, struct 
     struct trust *made = calloc(1, sizeof *made);
     *trust = NULL;
     if (made == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     memcpy(made->path, config->settings, sizeof made->path);
     int status = read_own(&made->own, config, err);
@@ -298,7 +298,7 @@ int trust_set_contacts(const struct trust *trust, uint64_t school,
         *chosen = choice.of_certificate;
         if (!list_revoked_nodes(trust, &revoked) ||
             !contacts_set(contacts, addresses, &credentials, buffer_bytes(&revoked))) {
-            status = error_set(err, STATUS_NO_MEMORY, "out of memory");
+            status = error_no_memory(err);
         }
     }
     settings_choice_deinit(&choice);

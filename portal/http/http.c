@@ -767,7 +767,7 @@ int http_open(
     int fd = -1;
     struct http *http = calloc(1, sizeof *http);
     if (http == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     http->loop = loop;
     http->options = *options;

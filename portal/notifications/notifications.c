@@ -825,7 +825,7 @@ int notifications_start(struct notifications **out, const struct portal_config *
     struct notifications *n = calloc(1, sizeof *n);
     if (n == NULL || uv_mutex_init(&n->trouble_mutex) != 0) {
         free(n);
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     n->config = config;
     n->unsent.config = config;

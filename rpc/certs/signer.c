@@ -14,7 +14,7 @@ int signer_create(struct signer **signer, struct bytes key, struct error *err)
     struct signer *made = malloc(sizeof *made);
     *signer = NULL;
     if (made == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     mbedtls_pk_init(&made->key);
     int status = mbed_parse_key(&made->key, key, err);

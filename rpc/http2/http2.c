@@ -212,7 +212,7 @@ static struct http2_connection *create(
     assert(options->handshake_timeout_ms > 0 && (options->unread_ms > 0 || !options->server));
     struct http2_connection *c = calloc(1, sizeof *c);
     if (c == NULL) {
-        error_set(err, STATUS_NO_MEMORY, "out of memory");
+        error_no_memory(err);
         return NULL;
     }
     /* Create the TLS connection now: the context may be destroyed before TCP is connected. */

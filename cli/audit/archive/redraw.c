@@ -60,7 +60,7 @@ static int add_entry(struct extract *extract, uint64_t school, const struct arch
         .count = archive_entry_event_count(entry)};
     verdict.events = arena_alloc(arena, (verdict.count + 1) * sizeof *verdict.events);
     if (verdict.events == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     for (size_t i = 0; i < verdict.count; i++) {
         struct event_verdict *event = &verdict.events[i];
@@ -84,7 +84,7 @@ static int add_registration(
     event.school_registered = &registered;
     return registered.name != NULL && extract_make_registration(&event, entry_id, arena, &record)
         ? extract_add(extract, &record, &(struct verdict){.outcome = VERDICT_ACCEPTED}, err)
-        : error_set(err, STATUS_NO_MEMORY, "out of memory");
+        : error_no_memory(err);
 }
 
 /* Adds the entries to the extract, and raises *index to the index of the last one. */
@@ -142,7 +142,7 @@ static int answer(const struct journal_reader *reader, const struct document_cal
     }
     int status = reading_answer(reader, &READS[i].call, request, arena, &reply, err);
     if (status == STATUS_OK && !encode_message(reply, arena, &encoded)) {
-        status = error_set(err, STATUS_NO_MEMORY, "out of memory");
+        status = error_no_memory(err);
     }
     return status == STATUS_OK ? calls->take(calls->arg, encoded, err) : status;
 }
@@ -153,7 +153,7 @@ static int draw(const struct journal_reader *reader, const struct year_archive_o
     struct arena arena;
     *made = year_archive_create(options);
     if (*made == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     const struct document_calls *calls = year_archive_calls(*made);
     int status = STATUS_OK;
@@ -211,8 +211,7 @@ static int redraw_with(struct extract *extract, struct archive_files files,
         .now_ms = drawn.made_ms,
         .redraw = &drawn,
         .checkpoint = checkpoint};
-    status = checkpoint != NULL ? draw(&reader, &options, made, err)
-                                : error_set(err, STATUS_NO_MEMORY, "out of memory");
+    status = checkpoint != NULL ? draw(&reader, &options, made, err) : error_no_memory(err);
     free(checkpoint);
     return status;
 }

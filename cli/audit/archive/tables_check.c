@@ -150,7 +150,7 @@ static int check_tables(struct archive_files files, const struct archive_finding
     check->is_dated_early = is_dated_early(&check->drawn, found->last_ms);
     if (archive_compare(files, year_archive_files(check->truth), note_difference, check) !=
         STATUS_OK) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     if (check->outcome == TABLES_DIFFER && check->drawn.nodes_level < LEVEL_OF_SECOND_YEAR) {
         check->outcome = TABLES_NOT_COMPARED;

@@ -36,7 +36,7 @@ int dates_read(const char *folder, struct inspection *inspection, struct error *
          proof_take_number(&rest, ' ', &one.index) && proof_take_number(&rest, ' ', &one.time_s) &&
          proof_take_number(&rest, '\n', &one.is_confirmed);) {
         if (buffer_append(all, &one, sizeof one) != STATUS_OK) {
-            status = error_set(err, STATUS_NO_MEMORY, "out of memory");
+            status = error_no_memory(err);
         }
     }
     if (all->size > 0) {

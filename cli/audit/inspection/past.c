@@ -91,7 +91,7 @@ static int take_kept(const char *dir, struct witness_school *kept, struct eviden
 {
     struct inspected_school *school = past_add_school(inspection, kept->held.checkpoint.school);
     if (school == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     inspection->has_other_cluster |=
         memcmp(kept->held.checkpoint.cluster, inspection->cluster, UUID_SIZE) != 0;
@@ -241,7 +241,7 @@ static int make_note(struct witness_copy *copy, struct error *err)
     int status = note_signer_make(&signer, EVIDENCE_AUDIT_SIGNER, NOTE_KEY_LOG, err);
     if (status == STATUS_OK &&
         checkpoint_sign(&copy->checkpoint, &signer, &copy->note) != STATUS_OK) {
-        status = error_set(err, STATUS_NO_MEMORY, "out of memory");
+        status = error_no_memory(err);
     }
     note_signer_wipe(&signer);
     return status;

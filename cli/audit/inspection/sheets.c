@@ -235,7 +235,7 @@ static int read_kept(
             sheet->is_new && inspection->epoch != 0 && epoch != inspection->epoch;
         sheet->was_cut |= strstr(name, LOST) != NULL && !is_tried_again;
     } else if (status == STATUS_OK) {
-        status = error_set(err, STATUS_NO_MEMORY, "out of memory");
+        status = error_no_memory(err);
     }
     evidence_free(&list);
     buffer_deinit(&text);
@@ -259,7 +259,7 @@ static int add_to_evidence(
         .received_day = sheet->received_day};
     return buffer_append(&piece.note, sheet->note.bytes, sheet->note.size) == STATUS_OK
         ? evidence_add(evidence, &piece, err)
-        : error_set(err, STATUS_NO_MEMORY, "out of memory");
+        : error_no_memory(err);
 }
 
 int sheets_read_kept(const char *folder, struct evidence_list *evidence,

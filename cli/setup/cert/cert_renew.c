@@ -221,7 +221,7 @@ static int renew_machines(struct renewal *renewal, struct error *err)
     const struct signed_setting **list =
         calloc(signed_settings_count(settings) + 1, sizeof(const struct signed_setting *));
     if (list == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     for (size_t i = 0; i < signed_settings_count(settings); i++) {
         const struct signed_setting *item = signed_settings_at(settings, i);

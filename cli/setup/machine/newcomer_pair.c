@@ -256,7 +256,7 @@ static int send_letter(struct letter *letter, const struct district_directory *d
     Zhurnal__V1__Order **list =
         (Zhurnal__V1__Order **)calloc(signed_settings_count(settings) + 1, sizeof(void *));
     if (list == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     /* The machine may run an older version. It gets the other items in its first exchange. */
     for (size_t i = 0; i < signed_settings_count(settings); i++) {

@@ -48,7 +48,7 @@ static int read_lists(struct assignment *assignment, struct error *err)
         }
     }
     if (signed_settings_hear_lineage(assignment->settings, message->lineage) != STATUS_OK) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     for (size_t i = 0; i < message->n_orders && status == STATUS_OK; i++) {
         status = signed_settings_add(assignment->settings, message->orders[i], err);

@@ -100,7 +100,7 @@ int pairing_wire_turn(struct pairing_wire *wire, int wait_ms, struct error *err)
     if (wire->tls == NULL) {
         return buffer_append(&wire->received, piece, (size_t)size) == STATUS_OK
             ? STATUS_OK
-            : error_set(err, STATUS_NO_MEMORY, "out of memory");
+            : error_no_memory(err);
     }
     status = tls_feed(wire->tls, bytes_of(piece, (size_t)size), &wire->received, err);
     /* After a refusal, this flush sends the TLS alert. */
@@ -138,7 +138,7 @@ int pairing_wire_send_message(
     struct buffer packed = {0};
     uint8_t *room = buffer_reserve(&packed, protobuf_c_message_get_packed_size(message) + 1);
     if (room == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     buffer_commit(&packed, protobuf_c_message_pack(message, room));
     int status = pairing_wire_send(wire, buffer_bytes(&packed), err);
@@ -161,7 +161,7 @@ int pairing_wire_take(struct pairing_wire *wire, struct buffer *message, struct 
     }
     buffer_clear(message);
     if (buffer_append(message, all.data + SIZE_BYTES, size) != STATUS_OK) {
-        return error_set(err, STATUS_NO_MEMORY, "out of memory");
+        return error_no_memory(err);
     }
     buffer_consume(&wire->received, SIZE_BYTES + size);
     return STATUS_OK;
