@@ -2,6 +2,7 @@
 
 #include "base/integer.h"
 #include "journal/facts/sums.h"
+#include "proto/codec/field_bytes.h"
 
 #include <string.h>
 
@@ -21,7 +22,7 @@ void row_piece_init(struct row_piece *piece, uint64_t school, const Zhurnal__V1_
 
 static struct bytes key_of(const Zhurnal__V1__StoredRow *row)
 {
-    return bytes_of(row->key.data, row->key.len);
+    return field_bytes(row->key);
 }
 
 int row_piece_order(const Zhurnal__V1__StoredRow *a, const Zhurnal__V1__StoredRow *b)

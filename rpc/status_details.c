@@ -1,6 +1,7 @@
 #include "rpc/status_details.h"
 
 #include "base/status.h"
+#include "proto/codec/field_bytes.h"
 
 #include <assert.h>
 #include <google/rpc/error_details.pb-c.h>
@@ -135,7 +136,7 @@ static bool next(
     while (status != NULL && *at < status->n_details) {
         const Google__Protobuf__Any *any = status->details[(*at)++];
         if (strcmp(any->type_url, type_url) == 0) {
-            *value = bytes_of(any->value.data, any->value.len);
+            *value = field_bytes(any->value);
             return true;
         }
     }

@@ -2,6 +2,7 @@
 #include "cli/audit/evidence.h"
 #include "cli/audit/log_keys.h"
 #include "cli/common/json_out.h"
+#include "proto/codec/field_bytes.h"
 
 #include <jansson.h>
 
@@ -85,7 +86,7 @@ static struct merkle_proof proof_of(const ProtobufCBinaryData *hashes, size_t co
 {
     struct merkle_proof proof = {0};
     for (size_t i = 0; i < count; i++) {
-        (void)merkle_proof_add(&proof, bytes_of(hashes[i].data, hashes[i].len));
+        (void)merkle_proof_add(&proof, field_bytes(hashes[i]));
     }
     return proof;
 }

@@ -8,6 +8,7 @@
 #include "cli/client/session.h"
 #include "cli/common/json_out.h"
 #include "cli/common/options.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/wire.h"
 #include "rpc/epoch_changed.h"
 #include <zhurnal/v1/log.pb-c.h>
@@ -86,7 +87,7 @@ static void replay_count_add(struct replay_count *count, const Zhurnal__V1__Repl
     if (outcome != ZHURNAL__V1__OUTCOME__OUTCOME_ACCEPTED) {
         return;
     }
-    if (!read_effect(bytes_of(record->entry.data, record->entry.len), &effect)) {
+    if (!read_effect(field_bytes(record->entry), &effect)) {
         count->hidden++;
     } else if (make_room(count)) {
         count->effects[count->effect_count++] = effect;

@@ -4,6 +4,7 @@
 #include "base/integer.h"
 #include "base/time_text.h"
 #include "cli/common/text.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "proto/words/words.h"
@@ -29,7 +30,7 @@ struct decoded {
 /* The caller frees the messages with arena_reset(&decoded->arena). */
 static void decode(const Zhurnal__V1__ReplayResponse *record, struct decoded *decoded)
 {
-    struct bytes payload = bytes_of(record->entry.data, record->entry.len);
+    struct bytes payload = field_bytes(record->entry);
     *decoded = (struct decoded){0};
     arena_init(&decoded->arena, ARENA_LIMIT);
     if (record->kind == ZHURNAL__V1__RECORD_KIND__RECORD_KIND_MEMBERSHIP) {
@@ -42,7 +43,7 @@ static void decode(const Zhurnal__V1__ReplayResponse *record, struct decoded *de
     }
     if (decoded->entry != NULL) {
         decoded->draft = (const void *)guard_decode(&zhurnal__v1__draft__descriptor,
-            bytes_of(decoded->entry->draft.data, decoded->entry->draft.len), &decoded->arena, NULL);
+            field_bytes(decoded->entry->draft), &decoded->arena, NULL);
     }
 }
 

@@ -5,6 +5,7 @@
 #include "cli/audit/verify_report.h"
 #include "cli/common/progress.h"
 #include "journal/entry/entry.h"
+#include "proto/codec/field_bytes.h"
 #include "storage/founding.h"
 
 #include <inttypes.h>
@@ -107,7 +108,7 @@ static int fetch_tree(struct job *job, unsigned endpoint)
 static void note_erased(void *arg, const Zhurnal__V1__ReplayResponse *response)
 {
     struct erased_findings *found = &((struct job *)arg)->erased;
-    const size_t lacking = entry_count_lacking(bytes_of(response->entry.data, response->entry.len));
+    const size_t lacking = entry_count_lacking(field_bytes(response->entry));
     if (lacking > response->n_withheld_parts) {
         found->records++;
         found->parts += lacking - response->n_withheld_parts;

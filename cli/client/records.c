@@ -1,5 +1,6 @@
 #include "cli/client/records.h"
 
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/wire.h"
 
 #include <inttypes.h>
@@ -19,7 +20,7 @@ static int take(
 {
     const struct record record = {.index = response->index,
         .kind = response->n_withheld_parts > 0 ? RECORD_ERASED : (enum record_kind)response->kind,
-        .payload = bytes_of(response->entry.data, response->entry.len)};
+        .payload = field_bytes(response->entry)};
     struct bytes said;
     struct verdict verdict = {0};
     bool is_command = record_is_entry(record.kind);

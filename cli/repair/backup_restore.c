@@ -23,6 +23,7 @@
 #include "cli/setup/pairing/assignment.h"
 #include "journal/entry/entry.h"
 #include "proto/codec/encode.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/wire.h"
 #include "rpc/cluster/signed_settings/settings.h"
 #include "rpc/cluster/signed_settings/settings_file.h"
@@ -199,7 +200,7 @@ static int restored_settings_take(
             const ProtobufCBinaryData item = event->order_recorded->order;
             const bool by_node =
                 entry.principal != NULL && (int)entry.principal->kind == IDENTITY_NODE;
-            status = take_signed_setting(restored, bytes_of(item.data, item.len), by_node, err);
+            status = take_signed_setting(restored, field_bytes(item), by_node, err);
         }
     }
     arena_reset(&arena);

@@ -1,6 +1,7 @@
 /* zhurnalctl backup save: the node encrypts the backup, and this writes it to a file. */
 #include "cli/client/session.h"
 #include "cli/repair/backup.h"
+#include "proto/codec/field_bytes.h"
 #include "storage/backup_file.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
@@ -45,7 +46,7 @@ static bool take_block(void *arg, const ProtobufCMessage *message, struct bytes 
 {
     struct saving *saving = arg;
     const Zhurnal__V1__SaveBackupResponse *response = (const void *)message;
-    const struct bytes block = bytes_of(response->block.data, response->block.len);
+    const struct bytes block = field_bytes(response->block);
     (void)encoded;
     uint64_t end = backup_block_end(block);
     if (saving->end == 0 && end == 0) {

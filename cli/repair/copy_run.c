@@ -8,6 +8,7 @@
 #include "base/time_units.h"
 #include "cli/repair/backup.h"
 #include "cli/repair/copy.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/name_text.h"
 #include "rpc/cluster/signed_settings/signed_settings.h"
 #include "storage/chain/backup_catalogue.h"
@@ -201,7 +202,7 @@ static bool has_former_key(const struct copy_run *run, const struct backup_head 
     const struct bytes key = bytes_of(head->recipient, BACKUP_CIPHER_KEY_SIZE);
     const ProtobufCBinaryData present = run->node->backup_recipient;
     bool is_former = signed_settings_takeover(run->settings) != NULL && head->sealed &&
-        !bytes_equal(key, bytes_of(present.data, present.len));
+        !bytes_equal(key, field_bytes(present));
     for (size_t i = 0; is_former && i < signed_settings_count(run->settings); i++) {
         const struct signed_setting *item = signed_settings_at(run->settings, i);
         is_former = item->kind != SIGNED_RECIPIENT ||

@@ -4,6 +4,7 @@
  * unnoticed: neither a correction that came after the year, nor a name from before it. */
 #include "base/bytes.h"
 #include "documents/archive/archive_job.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/alarm.h"
 #include "proto/proof/merkle.h"
@@ -103,7 +104,7 @@ static int take_entry(struct year_archive *a, struct bytes message, struct error
     bool changes_blocks = false;
     int status = archive_entry_put_verdict(record->verdict, &a->verdict);
     const struct archive_entry entry = {
-        record->index, bytes_of(record->entry.data, record->entry.len), buffer_bytes(&a->verdict)};
+        record->index, field_bytes(record->entry), buffer_bytes(&a->verdict)};
     if (status == STATUS_OK) {
         status = archive_entry_note_blocks(&entry, &a->blocks, &changes_blocks);
     }

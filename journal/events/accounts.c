@@ -6,6 +6,7 @@
 #include "journal/facts/protection.h"
 #include "journal/rules/known.h"
 #include "journal/rules/validator.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/short_names.h"
 
 static bool is_of_office(struct validation *j, uint64_t person)
@@ -61,7 +62,7 @@ static bool rule_credential_set(struct validation *j)
     if (!check_giver(j, set)) {
         return false;
     }
-    accounts_login(bytes_of(set->login_hmac.data, set->login_hmac.len), login);
+    accounts_login(field_bytes(set->login_hmac), login);
     const struct fact *holder = accounts_of_login(j->facts, login);
     return holder == NULL || holder->credential.person == set->person ||
         validator_refuse_clash(j, holder);
@@ -71,7 +72,7 @@ static void derive_credential_set(struct derivation *d)
 {
     const Zhurnal__V1__CredentialSet *e = d->event->credential_set;
     d->fact.credential.person = e->person;
-    accounts_login(bytes_of(e->login_hmac.data, e->login_hmac.len), d->fact.credential.login);
+    accounts_login(field_bytes(e->login_hmac), d->fact.credential.login);
     d->fact.credential.expires_ms = e->expires_ms;
     d->fact.credential.one_time = e->one_time;
     derive_add(d);

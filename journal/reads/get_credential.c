@@ -5,6 +5,7 @@
 #include "journal/model/contacts.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/card_answers.h"
+#include "proto/codec/field_bytes.h"
 
 enum { SAMPLES = 8 };
 
@@ -134,7 +135,7 @@ int reads_get_credential(struct reading *reading, const void *request, void *rep
         return error_set(reading->err, STATUS_INVALID, "login_hmac has %zu bytes, not %d",
             asked->login_hmac.len, ACCOUNTS_HMAC_SIZE);
     }
-    accounts_login(bytes_of(asked->login_hmac.data, asked->login_hmac.len), login);
+    accounts_login(field_bytes(asked->login_hmac), login);
     const struct fact *fact = accounts_of_login(&reading->source.facts, login);
     if (fact == NULL || contacts_is_hidden(&reading->source, fact)) {
         return asked->address[0] != '\0'

@@ -8,6 +8,7 @@
 #include "journal/reports/schema.h"
 #include "journal/rules/presence.h"
 #include "journal/rules/retention.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/wire.h"
 
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
@@ -62,7 +63,7 @@ static void on_use(void *arg, const struct text_use *use)
 static void list_texts(struct listing *l, const struct entry *entry)
 {
     const Zhurnal__V1__Draft *draft = entry->draft;
-    const struct bytes entry_id = bytes_of(draft->entry_id.data, draft->entry_id.len);
+    const struct bytes entry_id = field_bytes(draft->entry_id);
     struct text_event of = {.journal = l->source.reader->journal,
         .facts = &l->source.facts,
         .index = l->text.index,

@@ -1,5 +1,7 @@
 #include "journal/rules/import_turns.h"
 
+#include "proto/codec/field_bytes.h"
+
 static_assert(sizeof(struct fact){0}.ids == ENTRY_ID_SIZE, "a fact holds an entry id");
 
 void import_turns_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE])
@@ -23,8 +25,7 @@ bool import_turns_check(struct validation *j)
         return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     import_turns_last_entry(j->facts, last);
-    return bytes_equal(bytes_of(draft->last_load.data, draft->last_load.len),
-               bytes_of(last, sizeof last)) ||
+    return bytes_equal(field_bytes(draft->last_load), bytes_of(last, sizeof last)) ||
         validator_refuse(j, RULE_LOAD_OUTDATED);
 }
 

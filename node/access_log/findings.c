@@ -4,6 +4,7 @@
 #include "base/civil_day.h"
 #include "base/numbers.h"
 #include "base/time_units.h"
+#include "proto/codec/field_bytes.h"
 
 #include <stdlib.h>
 
@@ -211,7 +212,7 @@ void found_add_answer(struct found_reads *found, const Zhurnal__Peer__V1__ScanRe
     for (size_t i = 0; i < answer->n_reads; i++) {
         const Zhurnal__Peer__V1__ScannedRead *read = answer->reads[i];
         struct read_line line;
-        if (!read_line_parse(bytes_of(read->line.data, read->line.len), &line)) {
+        if (!read_line_parse(field_bytes(read->line), &line)) {
             found->lost++;
             continue;
         }

@@ -1,6 +1,7 @@
 #include "node/consensus/guards.h"
 
 #include "node/consensus/membership.h"
+#include "proto/codec/field_bytes.h"
 #include "storage/members.h"
 
 #include <inttypes.h>
@@ -25,7 +26,7 @@ static int second_leader(struct error *err, uint64_t from, uint64_t term)
 
 static bool membership_decodes(ProtobufCBinaryData payload)
 {
-    return membership_is_valid(bytes_of(payload.data, payload.len));
+    return membership_is_valid(field_bytes(payload));
 }
 
 static int check_records(

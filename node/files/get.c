@@ -3,6 +3,7 @@
 #include "journal/model/attachments.h"
 #include "node/files/files_private.h"
 #include "node/service/access.h"
+#include "proto/codec/field_bytes.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <stddef.h>
@@ -197,7 +198,7 @@ static void on_save(struct rpc_call *call, const ProtobufCMessage *message, stru
 {
     const struct service *service = rpc_call_context(call);
     const Zhurnal__V1__SaveBackupFileRequest *request = (const void *)message;
-    const struct bytes asked = bytes_of(request->recipient.data, request->recipient.len);
+    const struct bytes asked = field_bytes(request->recipient);
     struct error err = {0};
     (void)encoded;
     /* Only the node's recipient is allowed. An operator who chose the key could read all files. */

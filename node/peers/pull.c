@@ -2,6 +2,7 @@
  * After each message the stream waits until the records are written. */
 #include "base/time_units.h"
 #include "node/peers/peers_private.h"
+#include "proto/codec/field_bytes.h"
 
 #include <stdlib.h>
 
@@ -35,7 +36,7 @@ struct record *pull_records(const Zhurnal__Peer__V1__PullResponse *response)
         records[i] = (struct record){.index = response->first_index + i,
             .term = record->term,
             .kind = (enum record_kind)record->kind,
-            .payload = bytes_of(record->payload.data, record->payload.len)};
+            .payload = field_bytes(record->payload)};
     }
     return records;
 }

@@ -8,6 +8,7 @@
 #include "journal/entry/leaf.h"
 #include "journal/files/file_rows.h"
 #include "node/service/read.h"
+#include "proto/codec/field_bytes.h"
 #include "rpc/certs/copy_identity.h"
 #include "storage/crash_note.h"
 #include <zhurnal/v1/backup.pb-c.h>
@@ -184,7 +185,7 @@ static int make_head(struct backup_read *backup, const struct journal_reader *re
     if (status != STATUS_OK || request->after.len == 0) {
         return status;
     }
-    const struct bytes after = bytes_of(request->after.data, request->after.len);
+    const struct bytes after = field_bytes(request->after);
     status = backup_decode_head(after, &last, &read->err);
     if (status != STATUS_OK) {
         return error_wrap(&read->err, status == STATUS_CORRUPT ? STATUS_INVALID : status, "after");

@@ -4,6 +4,7 @@
 #include "base/time_units.h"
 #include "node/service/access.h"
 #include "proto/codec/encode.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "rpc/certs/copy_identity.h"
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -50,7 +51,7 @@ void callers_describe(
 
 static bool is_hash(ProtobufCBinaryData field, const uint8_t hash[SHA256_SIZE])
 {
-    return bytes_equal(bytes_of(field.data, field.len), bytes_of(hash, SHA256_SIZE));
+    return bytes_equal(field_bytes(field), bytes_of(hash, SHA256_SIZE));
 }
 
 static bool is_frontend(const caller_status *caller)

@@ -3,6 +3,7 @@
 #include "base/time_units.h"
 #include "portal/witness/school_check_job.h"
 #include "proto/codec/decode.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include <zhurnal/v1/log.pb-c.h>
@@ -74,12 +75,12 @@ static json_t *describe_event(const Zhurnal__V1__Event *event)
 static json_t *describe(struct school_check *check, const Zhurnal__V1__ReplayResponse *record)
 {
     char author[ID_SIZE];
-    const Zhurnal__V1__Entry *entry = (const void *)guard_decode(&zhurnal__v1__entry__descriptor,
-        bytes_of(record->entry.data, record->entry.len), &check->reply, NULL);
+    const Zhurnal__V1__Entry *entry = (const void *)guard_decode(
+        &zhurnal__v1__entry__descriptor, field_bytes(record->entry), &check->reply, NULL);
     const Zhurnal__V1__Draft *draft = entry == NULL
         ? NULL
-        : (const void *)guard_decode(&zhurnal__v1__draft__descriptor,
-              bytes_of(entry->draft.data, entry->draft.len), &check->reply, NULL);
+        : (const void *)guard_decode(
+              &zhurnal__v1__draft__descriptor, field_bytes(entry->draft), &check->reply, NULL);
     if (draft == NULL) {
         return NULL;
     }

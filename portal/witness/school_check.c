@@ -2,6 +2,7 @@
 #include "base/time_units.h"
 #include "portal/witness/school_check_job.h"
 #include "proto/codec/api_method.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/witness_check.h"
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -92,8 +93,8 @@ static int ask_leaves(
             (struct proof_recovery){reply->recoveries[i]->epoch, reply->recoveries[i]->kept};
     }
     answer->checkpoint = bytes_of_text(reply->checkpoint);
-    answer->history = (struct proof_history){
-        bytes_of(reply->leaves.data, reply->leaves.len), recoveries, reply->n_recoveries};
+    answer->history =
+        (struct proof_history){field_bytes(reply->leaves), recoveries, reply->n_recoveries};
     return STATUS_OK;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/bytes.h"
 #include "cli/audit/current_time.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/witness_times.h"
 #include <zhurnal/v1/proof.pb-c.h>
@@ -100,7 +101,7 @@ static int ask(
             .epoch = response->recoveries[i]->epoch, .kept = response->recoveries[i]->kept};
     }
     *answer = (struct witness_answer){.checkpoint = bytes_of_text(response->checkpoint),
-        .history = {.leaves = bytes_of(response->leaves.data, response->leaves.len),
+        .history = {.leaves = field_bytes(response->leaves),
             .recoveries = round->recoveries,
             .recovery_count = response->n_recoveries}};
     return STATUS_OK;

@@ -4,6 +4,7 @@
 #include "base/file.h"
 #include "cli/common/fingerprint.h"
 #include "cli/setup/district/district.h"
+#include "proto/codec/field_bytes.h"
 #include "rpc/certs/key_pair.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/certs/pem_file.h"
@@ -175,7 +176,7 @@ bool district_has_school(const struct district_directory *district, uint64_t sch
 
 static bool is_item(ProtobufCBinaryData id, const struct signed_setting *item)
 {
-    return bytes_equal(bytes_of(id.data, id.len), bytes_of(item->id, SIGNED_SETTING_ID_SIZE));
+    return bytes_equal(field_bytes(id), bytes_of(item->id, SIGNED_SETTING_ID_SIZE));
 }
 
 struct cert_use cert_use_of(

@@ -4,6 +4,7 @@
 #include "cli/setup/pairing/join_machine.h"
 #include "cli/setup/pairing/pairing_wire.h"
 #include "journal/rules/decide.h"
+#include "proto/codec/field_bytes.h"
 #include "rpc/certs/pem_file.h"
 #include "rpc/cluster/signed_settings/settings.h"
 #include "rpc/cluster/signed_settings/settings_file.h"
@@ -158,7 +159,7 @@ static void put_credentials(struct writing *w, const char *kind, ProtobufCBinary
     make_directory(w, w->program->keys);
     make_directory(w, w->program->state);
     if (w->status == STATUS_OK) {
-        w->status = certificate_to_pem(bytes_of(certificate.data, certificate.len), &pem, w->err);
+        w->status = certificate_to_pem(field_bytes(certificate), &pem, w->err);
     }
     put_key_file(w, "ca.pem", signed_settings_authority_pem(w->assignment->settings));
     (void)snprintf(name, sizeof name, "%s.key", kind);

@@ -6,6 +6,7 @@
 #define RPC_CLUSTER_SIGNED_SETTINGS_SIGNED_SETTING_H
 
 #include "base/buffer.h"
+#include "proto/codec/field_bytes.h"
 #include "rpc/certs/certificate.h"
 #include <zhurnal/v1/order.pb-c.h>
 
@@ -88,7 +89,7 @@ bool signed_setting_replaces(
 /* The DER of a certificate; empty for a statement. */
 static inline struct bytes signed_setting_der(const struct signed_setting *item)
 {
-    return bytes_of(item->message.certificate.data, item->message.certificate.len);
+    return field_bytes(item->message.certificate);
 }
 
 #endif
