@@ -22,7 +22,7 @@
 static bool check_key(struct validation *j, uint64_t pupil, uint64_t subject, uint64_t period)
 {
     FOR_EACH_FACT_OF_PAIR (fact, j->facts, ROW_FINALS, pupil, subject, ANY_KIND) {
-        if (fact->final.period == period && fact->final.mark_kind != 0 && !fact->final.of_lessons &&
+        if (fact->final.period == period && fact_is_final_mark(fact) &&
             !validator_replaces(j, fact)) {
             return validator_refuse_clash(j, fact);
         }

@@ -31,9 +31,8 @@ static bool has_signed_page(const struct taught *t)
 static bool has_final_mark_of(const struct taught *t, uint64_t pupil)
 {
     FOR_EACH_FACT_OF_PAIR (fact, t->facts, ROW_FINALS, pupil, t->subject, ANY_KIND) {
-        const struct fact *period = fact->final.mark_kind != 0 && !fact->final.of_lessons
-            ? locks_find_period(t->facts, fact->final.period)
-            : NULL;
+        const struct fact *period =
+            fact_is_final_mark(fact) ? locks_find_period(t->facts, fact->final.period) : NULL;
         if (period != NULL && period->period.year == t->year) {
             return true;
         }

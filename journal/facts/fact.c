@@ -1,5 +1,6 @@
 #include "journal/facts/fact.h"
 
+#include "base/civil_day.h"
 #include "proto/short_names.h"
 
 static void append(struct fact_rows *rows, enum fact_row_kind kind, uint64_t a, uint64_t b)
@@ -88,4 +89,20 @@ size_t fact_cut_row(enum fact_row_kind kind, struct fact *list, size_t count, ui
         }
     }
     return left;
+}
+
+bool fact_is_class_move(const struct fact *fact)
+{
+    return fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_LEFT) ||
+        fact->kind == KIND(PUPIL_MOVED);
+}
+
+bool fact_is_final_mark(const struct fact *fact)
+{
+    return fact->final.mark_kind != 0 && !fact->final.of_lessons;
+}
+
+uint32_t fact_day_beside(uint32_t day, int step)
+{
+    return civil_day_exists(day) ? civil_day_add(day, step) : day + (uint32_t)step;
 }

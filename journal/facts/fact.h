@@ -528,4 +528,13 @@ void fact_rows_add_days(struct fact_rows *rows, uint32_t day, uint64_t page);
  * of each event refuses the later one instead. */
 bool fact_clashes(const struct fact *a, const struct fact *b);
 
+/* Whether the fact puts a pupil into a class, or takes him out of one. */
+bool fact_is_class_move(const struct fact *fact);
+/* Whether a fact of ROW_FINALS holds a final mark, and not only lesson marks of another school. */
+bool fact_is_final_mark(const struct fact *fact);
+
+/* Returns the day after (step 1) or before (-1). At level 1 an event may name an invalid date. Then
+ * the neighbouring number is returned, which is good enough as a limit. */
+uint32_t fact_day_beside(uint32_t day, int step);
+
 #endif

@@ -3,7 +3,6 @@
  * The moves of two ids cannot simply be put together: the leaving of a double would take the pupil
  * out of the school. So this goes through the days on which anything changes. It copies a move of
  * the dropped id wherever the pupil would be elsewhere without it. */
-#include "base/civil_day.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
@@ -26,16 +25,10 @@ static bool is_move(const struct fact *fact)
         fact->kind == KIND(PUPIL_MOVED) || fact->kind == KIND(PUPIL_LEFT);
 }
 
-/* Level 1 accepted days that are not in the calendar. */
-static uint32_t day_beside(uint32_t day, int step)
-{
-    return civil_day_exists(day) ? civil_day_add(day, step) : day + (uint32_t)step;
-}
-
 /* A pupil who leaves is still there on the day of the event. */
 static uint32_t first_day_of(const struct fact *move)
 {
-    return move->move.to == 0 ? day_beside(move->day, 1) : move->day;
+    return move->move.to == 0 ? fact_day_beside(move->day, 1) : move->day;
 }
 
 /* The first day from `from` on, and before `before`, on which a move of the list takes effect. */
@@ -73,7 +66,7 @@ static void add_end(struct joining *j, uint16_t kind, uint64_t owner, uint32_t d
         }
     }
     end.kind = kind;
-    end.day = day_beside(day, -1);
+    end.day = fact_day_beside(day, -1);
     end.move.pupil = j->merge->merge.person;
     end.move.from = owner;
     end.move.to = 0;

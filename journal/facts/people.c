@@ -260,12 +260,6 @@ static bool is_later(const struct fact *fact, const struct fact *than)
     return than == NULL || fact->day >= than->day;
 }
 
-static bool is_class_move(const struct fact *fact)
-{
-    return fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_LEFT) ||
-        fact->kind == KIND(PUPIL_MOVED);
-}
-
 const struct fact *people_forestalling(
     const struct facts *facts, struct fact_list list, const struct fact *move)
 {
@@ -287,7 +281,7 @@ const struct fact *people_enrolment_in(
 {
     const struct fact *last = NULL;
     FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
-        if (is_class_move(fact) && has_effect(fact, day) &&
+        if (fact_is_class_move(fact) && has_effect(fact, day) &&
             (is_later(fact, last) || fact->move.for_good)) {
             last = fact;
         }

@@ -8,15 +8,10 @@ static struct day_span days_of(const struct debts_year *year)
     return (struct day_span){year->opened->year.first_day, year->opened->year.last_day};
 }
 
-static bool is_final_mark(const struct fact *fact)
-{
-    return fact->final.mark_kind != 0 && !fact->final.of_lessons;
-}
-
 static const struct fact *find_mark(struct source *source, struct fact_list list, uint64_t period)
 {
     FOR_EACH_FACT_IN (fact, &source->facts, list, ANY_KIND) {
-        if (fact->final.period == period && is_final_mark(fact)) {
+        if (fact->final.period == period && fact_is_final_mark(fact)) {
             return fact;
         }
     }
@@ -39,7 +34,7 @@ static const struct fact *corrected_by(struct fact_list list, const struct fact 
 {
     FOR_EACH_FACT_WITH_HISTORY (before, list) {
         if (before->gone_index == fact->index && before->gone_event == fact->event &&
-            is_final_mark(before)) {
+            fact_is_final_mark(before)) {
             return before;
         }
     }

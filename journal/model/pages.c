@@ -1,6 +1,5 @@
 #include "journal/model/pages.h"
 
-#include "base/civil_day.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
@@ -18,11 +17,6 @@ const struct fact *pages_find(struct source *source, uint64_t page)
 bool pages_counts_absences(struct source *source, const struct fact *opened)
 {
     return opened == NULL || source_subject_kind(source, opened->page.subject) == 0;
-}
-
-uint32_t pages_day_beside(uint32_t day, int step)
-{
-    return civil_day_exists(day) ? civil_day_add(day, step) : day + (uint32_t)step;
 }
 
 static uint32_t last_day(uint32_t to_day)
@@ -71,10 +65,10 @@ static struct day_span without_other_years(
     }
     FOR_EACH_FACT (other, &source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
         if (other->year.first_day > year->year.last_day && other->year.first_day <= days.to) {
-            days.to = pages_day_beside(other->year.first_day, -1);
+            days.to = fact_day_beside(other->year.first_day, -1);
         }
         if (other->year.last_day < year->year.first_day && other->year.last_day >= days.from) {
-            days.from = pages_day_beside(other->year.last_day, 1);
+            days.from = fact_day_beside(other->year.last_day, 1);
         }
     }
     return days;
@@ -125,18 +119,12 @@ static bool add_without_plans(struct source *source, const struct fact *opened, 
             return add_enrolment(source, opened, days, list);
         }
         if (plan > days.from) {
-            const struct day_span before = {days.from, pages_day_beside(plan, -1)};
+            const struct day_span before = {days.from, fact_day_beside(plan, -1)};
             ok = add_enrolment(source, opened, before, list);
         }
-        days.from = pages_day_beside(plan_end, 1);
+        days.from = fact_day_beside(plan_end, 1);
     }
     return ok;
-}
-
-static bool is_class_move(const struct fact *fact)
-{
-    return fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_LEFT) ||
-        fact->kind == KIND(PUPIL_MOVED);
 }
 
 static bool is_group_move(const struct fact *fact)
@@ -154,8 +142,8 @@ static bool ends(const struct fact *fact, const struct fact *begin)
     if (fact->day < begin->day || (fact->day == begin->day && fact <= begin)) {
         return false;
     }
-    if (is_class_move(begin)) {
-        return is_class_move(fact);
+    if (fact_is_class_move(begin)) {
+        return fact_is_class_move(fact);
     }
     return is_group_move(fact) &&
         (fact->move.to == begin->move.to || fact->move.from == begin->move.to);
@@ -172,7 +160,7 @@ const struct fact *pages_next_end(const struct source *source, struct fact_list 
         }
         /* PupilLeft and GroupLeft name the last day, other moves the first day in a new class. */
         const bool leaves = fact->move.to == 0;
-        const uint32_t last = leaves ? fact->day : pages_day_beside(fact->day, -1);
+        const uint32_t last = leaves ? fact->day : fact_day_beside(fact->day, -1);
         if (last < *to_day || (leaves && last == *to_day)) {
             *to_day = last;
             return fact;
@@ -196,7 +184,7 @@ static struct day_span days_from(
 /* Whether this fact of the pupil's row, which is in force, brought him into a class or a group. */
 static bool is_begin(const struct source *source, struct fact_list person, const struct fact *fact)
 {
-    return (is_class_move(fact) || is_group_move(fact)) && fact->move.to != 0 &&
+    return (fact_is_class_move(fact) || is_group_move(fact)) && fact->move.to != 0 &&
         !people_is_forestalled(&source->facts, person, fact);
 }
 
@@ -249,7 +237,7 @@ const struct fact *pages_next_class(struct source *source, uint64_t pupil, size_
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     while (*at < person.count) {
         const struct fact *fact = &person.at[(*at)++];
-        if (is_class_move(fact) && facts_in_force(&source->facts, fact) &&
+        if (fact_is_class_move(fact) && facts_in_force(&source->facts, fact) &&
             is_begin(source, person, fact)) {
             *enrolment = day_span_common(days, days_from(source, person, fact));
             if (enrolment->from <= enrolment->to) {
@@ -407,7 +395,7 @@ bool pages_pupils_of_row(struct source *source, struct fact_list row, struct pup
 {
     *ids = (struct pupil_ids){.at = arena_alloc(source->arena, row.count * sizeof *ids->at)};
     FOR_EACH_FACT_IN (fact, &source->facts, row, ANY_KIND) {
-        bool is_new = ids->at != NULL && (is_class_move(fact) || is_group_move(fact));
+        bool is_new = ids->at != NULL && (fact_is_class_move(fact) || is_group_move(fact));
         for (size_t k = 0; is_new && k < ids->count; k++) {
             is_new = ids->at[k] != fact->move.pupil;
         }
@@ -522,7 +510,7 @@ uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day)
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     const struct fact *last = NULL;
     FOR_EACH_FACT_IN (fact, &source->facts, person, ANY_KIND) {
-        if (is_class_move(fact) && is_begin(source, person, fact) && fact->day <= day &&
+        if (fact_is_class_move(fact) && is_begin(source, person, fact) && fact->day <= day &&
             (last == NULL || fact->day >= last->day)) {
             last = fact;
         }

@@ -27,10 +27,6 @@ const struct fact *pages_find(struct source *source, uint64_t page);
 /* Whether an absence on this page counts as a missed lesson. An absence from a club does not. */
 bool pages_counts_absences(struct source *source, const struct fact *opened);
 
-/* Returns the day after (step 1) or before (-1). At level 1 an event may name an invalid date. Then
- * the neighbouring number is returned, which is good enough as a limit. */
-uint32_t pages_day_beside(uint32_t day, int step);
-
 /* Returns the SchoolYearOpened of the page's year, or NULL. */
 const struct fact *pages_year(struct source *source, const struct fact *opened);
 /* Whether the page's school year includes one of the days. */

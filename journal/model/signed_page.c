@@ -124,9 +124,9 @@ static bool add_pupil(struct version *v, uint64_t pupil, struct day_span days)
     bool ok = pages_add_enrolments(&v->source, v->opened, pupil, days, &enrolments);
     for (size_t i = 0; ok && i < enrolments.n_at; i++) {
         const struct day_span enrolment = enrolments.at[i]->days;
-        ok = (is_there(&enrolments, pages_day_beside(enrolment.from, -1)) ||
+        ok = (is_there(&enrolments, fact_day_beside(enrolment.from, -1)) ||
                  add_line(v, (struct line){LINE_FIRST_DAY, pupil, {enrolment.from}})) &&
-            (is_there(&enrolments, pages_day_beside(enrolment.to, 1)) ||
+            (is_there(&enrolments, fact_day_beside(enrolment.to, 1)) ||
                 add_line(v, (struct line){LINE_LAST_DAY, pupil, {enrolment.to}}));
     }
     return ok && (!is_there(&enrolments, days.to) || add_results(v, pupil));
@@ -147,7 +147,7 @@ static bool add_days_at_home(struct version *v, struct day_span days)
     for (unsigned i = 0; ok && day <= days.to && i < DAYS_MAX; i++) {
         ok = !has_plan(&v->source, v->opened, (struct day_span){day, day}) ||
             add_line(v, (struct line){LINE_DAY_AT_HOME, v->opened->page.owner, {day}});
-        day = pages_day_beside(day, 1);
+        day = fact_day_beside(day, 1);
     }
     return ok;
 }

@@ -64,7 +64,7 @@ bool spans_add_enrolment(
         span->subject = fact->plan.subject;
         span->from_day = fact->plan.from_day;
         /* The last day of a school year may be an invalid date. */
-        span->to_day = end != fact->plan.to_day ? pages_day_beside(end + 1, -1) : end;
+        span->to_day = end != fact->plan.to_day ? fact_day_beside(end + 1, -1) : end;
         return true;
     }
     span->of_case = is_group ? ZHURNAL__V1__SPAN__OF_GROUP : ZHURNAL__V1__SPAN__OF_CLASS_ID;
@@ -154,7 +154,7 @@ bool spans_on_page(
     for (size_t i = 0; i < enrolments.n_at; i++) {
         const struct day_span days = enrolments.at[i]->days;
         if (span == NULL ||
-            (days.from > span->to_day && pages_day_beside(days.from, -1) > span->to_day)) {
+            (days.from > span->to_day && fact_day_beside(days.from, -1) > span->to_day)) {
             span = source_new(source, &zhurnal__v1__span__descriptor);
             if (!SOURCE_ADD(source, list, at, span)) {
                 return false;

@@ -302,7 +302,7 @@ bool day_notifications_add_unreached(
     struct source *source, struct day_span days, Zhurnal__V1__GetTimetableResponse *reply)
 {
     bool ok = true;
-    for (uint32_t day = days.from; ok && day <= days.to; day = pages_day_beside(day, 1)) {
+    for (uint32_t day = days.from; ok && day <= days.to; day = fact_day_beside(day, 1)) {
         struct facts_walk walk;
         struct fact_row row;
         struct fact_list list;

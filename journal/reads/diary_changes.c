@@ -160,7 +160,7 @@ static bool add_of_enrolment(struct search *s, struct day_span span)
     struct fact_list list;
     bool ok = true;
     /* Use the rows that diary_hours.c has just read. A search by days would read them again. */
-    for (uint32_t day = span.from; ok && day <= span.to; day = pages_day_beside(day, 1)) {
+    for (uint32_t day = span.from; ok && day <= span.to; day = fact_day_beside(day, 1)) {
         list = days_on(facts, page, day);
         FOR_EACH_FACT_WITH_HISTORY (fact, list) {
             ok = ok && add_of_day(s, fact, day);

@@ -205,7 +205,7 @@ static int read_hours(struct diary *d)
     const struct fact *address =
         notifications_calendar(access->facts, access->person, d->pupil, access->today);
     struct day_span days = d->days;
-    days.to = d->reply->next_day != 0 ? pages_day_beside(d->reply->next_day, -1) : days.to;
+    days.to = d->reply->next_day != 0 ? fact_day_beside(d->reply->next_day, -1) : days.to;
     d->reply->level = source_level(d->source);
     d->reply->was_conditional = was_conditional(d);
     d->reply->calendar_made_at_ms =

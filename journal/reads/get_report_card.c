@@ -50,7 +50,7 @@ static void find_class(struct response *r, uint32_t today)
         }
     }
     if (r->enrolment.to != READING_LAST_DAY &&
-        people_enrolment(facts, r->pupil, pages_day_beside(r->enrolment.to, 1)) == NULL) {
+        people_enrolment(facts, r->pupil, fact_day_beside(r->enrolment.to, 1)) == NULL) {
         r->reply->left_day = r->enrolment.to;
     }
 }

@@ -222,11 +222,11 @@ static bool add_days(struct child *c, uint32_t after, Zhurnal__V1__Outlook *outl
 {
     const uint32_t school_day = c->diary.next_school_day;
     const bool names_day_off = c->with_days && !is_day_off(c, after);
-    const struct day_span days = {pages_day_beside(after, 1),
+    const struct day_span days = {fact_day_beside(after, 1),
         school_day != 0 ? school_day : civil_day_add(after, DAYS_WITHOUT_TIMETABLE)};
     bool ok =
         read_diary(c, days, false) && planned_works_of_pupil(c->source, c->pupil, days, &c->works);
-    for (uint32_t day = days.from; ok && day <= days.to; day = pages_day_beside(day, 1)) {
+    for (uint32_t day = days.from; ok && day <= days.to; day = fact_day_beside(day, 1)) {
         const bool is_named =
             day == school_day || (day == days.from && names_day_off && is_day_off(c, day));
         ok = read_day(c, day) &&

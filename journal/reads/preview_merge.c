@@ -130,7 +130,7 @@ static bool count_record(void *arg, const struct fact *fact)
             fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
     } else if (fact->kind != KIND(COMMENT_ADDED) && fact->kind != KIND(HOMEWORK_HANDED_IN)) {
         p->reply->marks += fact->final.of_lessons;
-        p->reply->final_marks += !fact->final.of_lessons && fact->final.mark_kind != 0;
+        p->reply->final_marks += fact_is_final_mark(fact);
     }
     return true;
 }

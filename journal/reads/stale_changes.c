@@ -119,8 +119,8 @@ static struct day_span days_back(struct search *s, uint64_t person, uint32_t day
     for (struct day_span before = {0}; before.from != days.from || before.to != days.to;) {
         before = days;
         FOR_EACH_FACT_WITH_HISTORY (fact, list) {
-            if (is_former_absence(s, fact) && fact->away.from_day <= pages_day_beside(days.to, 1) &&
-                fact->away.to_day >= pages_day_beside(days.from, -1)) {
+            if (is_former_absence(s, fact) && fact->away.from_day <= fact_day_beside(days.to, 1) &&
+                fact->away.to_day >= fact_day_beside(days.from, -1)) {
                 days.from = fact->away.from_day < days.from ? fact->away.from_day : days.from;
                 days.to = fact->away.to_day > days.to ? fact->away.to_day : days.to;
             }
@@ -130,8 +130,8 @@ static struct day_span days_back(struct search *s, uint64_t person, uint32_t day
     FOR_EACH_FACT_IN (fact, s->facts, list, KIND(STAFF_AWAY)) {
         present = day_span_common(present,
             fact->away.to_day < day
-                ? (struct day_span){pages_day_beside(fact->away.to_day, 1), READING_LAST_DAY}
-                : (struct day_span){0, pages_day_beside(fact->away.from_day, -1)});
+                ? (struct day_span){fact_day_beside(fact->away.to_day, 1), READING_LAST_DAY}
+                : (struct day_span){0, fact_day_beside(fact->away.from_day, -1)});
     }
     return day_span_common(days, present);
 }

@@ -44,7 +44,7 @@ static const struct day_span all_days = {0, READING_LAST_DAY};
 
 static uint32_t day_after(struct day_span days)
 {
-    return days.to < READING_LAST_DAY ? pages_day_beside(days.to, 1) : NO_END;
+    return days.to < READING_LAST_DAY ? fact_day_beside(days.to, 1) : NO_END;
 }
 
 static bool add_member(struct filling *f, uint64_t pupil)
@@ -175,7 +175,7 @@ static bool add_planned(struct filling *f, uint64_t page)
     const struct day_span days = days_of_timetable(&f->one, schedule.opened);
     bool ok = true;
     for (uint32_t day = days.from > f->from_day ? days.from : f->from_day; ok && day <= days.to;
-         day = pages_day_beside(day, 1)) {
+         day = fact_day_beside(day, 1)) {
         day = skip_unused_years(f, days.from, day);
         ok = day > days.to || add_day(f, &schedule, day);
         if (day >= days.to || f->fill->status != STATUS_OK) {

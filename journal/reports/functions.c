@@ -293,7 +293,7 @@ static void on_is_extended(sqlite3_context *context, int count, sqlite3_value **
         .author = (uint64_t)sqlite3_value_int64(values[4]),
         .day = (uint32_t)sqlite3_value_int64(values[5]),
         .recorded_day = (uint32_t)(sqlite3_value_int64(values[6]) / MOMENTS_IN_DAY),
-        .limit_day = due % MOMENTS_IN_DAY == 0 ? pages_day_beside(due_day, -1) : due_day};
+        .limit_day = due % MOMENTS_IN_DAY == 0 ? fact_day_beside(due_day, -1) : due_day};
     (void)count;
     sqlite3_result_int(context, extensions_cover(source_of(context), &event));
 }
@@ -408,7 +408,7 @@ static bool append_timetable(sqlite3_str *json, struct schedule *schedule, struc
         for (size_t k = 0; k < lessons.n_at; k++) {
             sqlite3_str_appendf(json, "%s%u", sqlite3_str_length(json) > 1 ? "," : "", day);
         }
-        day = pages_day_beside(day, 1);
+        day = fact_day_beside(day, 1);
     }
     return ok;
 }

@@ -160,7 +160,7 @@ const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject
 {
     const struct fact_list list = facts_with_history(p->facts, ROW_FINALS, p->pupil, subject);
     FOR_EACH_FACT_BACKWARDS_IN (fact, p->facts, list, ANY_KIND) {
-        if (fact->final.period == period && fact->final.mark_kind != 0 && !fact->final.of_lessons) {
+        if (fact->final.period == period && fact_is_final_mark(fact)) {
             return fact;
         }
     }

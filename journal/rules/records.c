@@ -122,16 +122,12 @@ bool records_of_periods(struct facts *facts, uint64_t pupil, facts_each_cb each,
     return goes_on;
 }
 
-static bool is_final_mark(const struct fact *fact)
-{
-    return fact->final.mark_kind != 0 && !fact->final.of_lessons;
-}
-
 static bool give_clashing(void *arg, const struct fact *fact)
 {
     const struct search *s = arg;
     FOR_EACH_FACT_OF_PAIR (own, s->facts, ROW_FINALS, s->person, fact->final.subject, ANY_KIND) {
-        if (is_final_mark(fact) && is_final_mark(own) && own->final.period == fact->final.period) {
+        if (fact_is_final_mark(fact) && fact_is_final_mark(own) &&
+            own->final.period == fact->final.period) {
             return s->each(s->arg, fact);
         }
     }
