@@ -68,12 +68,16 @@ struct places *person_limits_take(struct person_limits *person_limits,
     return places;
 }
 
-void places_give_back(void *places)
+void places_give_back(struct places *places)
 {
-    struct places *taken = places;
-    assert(taken->share->places >= taken->count);
-    taken->share->places -= taken->count;
-    free(taken);
+    assert(places->share->places >= places->count);
+    places->share->places -= places->count;
+    free(places);
+}
+
+void places_on_over(void *places)
+{
+    places_give_back(places);
 }
 
 void person_limits_deinit(struct person_limits *person_limits)

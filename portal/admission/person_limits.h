@@ -51,7 +51,8 @@ struct places {
  * or there is no memory. The session may end before the places are given back. */
 struct places *person_limits_take(struct person_limits *person_limits,
     const struct portal_session *session, unsigned count, size_t bytes, uint64_t now_ms);
-void places_give_back(void *places); /* Takes a struct places. It fits http_on_over(). */
+void places_give_back(struct places *places);
+void places_on_over(void *places); /* Calls places_give_back(). It is for http_on_over(). */
 
 void person_limits_deinit(struct person_limits *person_limits);
 

@@ -130,7 +130,7 @@ static bool take_places(struct portal *portal, struct person_limits *limits,
     struct places *places =
         person_limits_take(limits, session, count, request->body.size, uv_now(portal->loop));
     if (places != NULL) {
-        http_on_over(request, places_give_back, places);
+        http_on_over(request, places_on_over, places);
     }
     return places != NULL;
 }

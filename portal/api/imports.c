@@ -278,7 +278,7 @@ static bool admit(struct import_request *import, const struct portal_session *se
     struct places *places = person_limits_take(
         &portal->person_limits, session, SHARE_OF_LARGE, written, uv_now(portal->loop));
     if (places != NULL) {
-        http_on_over(import->request, places_give_back, places);
+        http_on_over(import->request, places_on_over, places);
     }
     return places != NULL;
 }
