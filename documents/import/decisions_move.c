@@ -134,8 +134,8 @@ static void enter(
     /* A move that only waited for its class was ordered earlier, so it ignores moving_day. */
     const uint32_t named = row->is_repeated ? 0 : d->moving_day;
     const uint32_t usual = has_begun ? l->today : 0;
-    uint32_t day = (uint32_t)max_u64(d->next_year->first_day, named != 0 ? named : usual);
-    day = (uint32_t)max_u64(day, from.has_left ? holdings_day_after(from.to, 1) : from.from);
+    uint32_t day = max_u32(d->next_year->first_day, named != 0 ? named : usual);
+    day = max_u32(day, from.has_left ? holdings_day_after(from.to, 1) : from.from);
     if (closed != NULL && held_event(closed)->day < day) {
         (void)decisions_note(l, SECTION_FAULTS, row,
             SAY(l, "the next class is closed: choose another one",
@@ -168,7 +168,7 @@ static void leave(struct decisions *d, const struct decision_row *row, const str
     const struct words_row *why = words_of(WORDS_LEAVING_REASON, row->leaving);
     const Zhurnal__V1__Event *former = way->left != NULL ? held_event(way->left) : NULL;
     uint32_t day = d->leaving_day != 0 ? d->leaving_day : former != NULL ? former->day : l->today;
-    day = (uint32_t)max_u64(max_u64(day, d->year->last_day), way->last.from);
+    day = max_u32(max_u32(day, d->year->last_day), way->last.from);
     struct planned *item = PLAN_MAKE(l, PUPILS, row->place, day, PUPIL_LEFT);
     Zhurnal__V1__PupilLeft *e = item->event->pupil_left;
     e->pupil = row->pupil;
