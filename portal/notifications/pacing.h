@@ -42,7 +42,7 @@ struct pacing {
         uint64_t until_ms, pause_ms; /* The pause after the server accepted nothing. */
         uint64_t failed_hash;        /* The address at which that last happened. */
         uint64_t accepted_ms;        /* When the server last accepted a message. */
-        unsigned refusals;           /* Refusals of new addresses since then, */
+        unsigned refusals;           /* Refusals of new addresses since accepted_ms, */
         uint64_t refused_ms;         /* and the time of the last one. */
         /* When a message was last given up because of its answer. 0: none since accepted_ms. */
         uint64_t dropped_ms;
