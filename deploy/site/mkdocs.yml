@@ -42,7 +42,7 @@ nav:
       - docs/operating/members.md
       - docs/operating/backups.md
       - docs/operating/monitoring.md
-      - docs/operating/findings.md
+      - What status, check and the alerts can say: docs/operating/findings.md
       - docs/operating/repair.md
       - docs/operating/upgrade.md
       - docs/operating/security.md
@@ -96,4 +96,4 @@ nav:
     - docs/guide/ru/replace-a-machine.md
     - docs/guide/ru/restore.md
     - docs/guide/ru/upgrade.md
-    - docs/guide/ru/findings.md
+    - Сообщения status, check и писем о неполадках: docs/guide/ru/findings.md
