@@ -73,11 +73,6 @@ enum {
     CALLER_SIZE = IDENTITY_NAME_SIZE + 16,
 };
 
-static int no_memory(struct error *err)
-{
-    return error_no_memory(err);
-}
-
 /* ---- the signed settings of --tls ---- */
 
 /* Reads the directory of --tls, if it belongs to the backup's cluster. Returns an exit code. Call
@@ -140,7 +135,7 @@ static int keep_unchecked(
             : status;
     }
     buffer_deinit(&pem);
-    return status == STATUS_NO_MEMORY ? no_memory(err) : STATUS_OK;
+    return status == STATUS_NO_MEMORY ? error_no_memory(err) : STATUS_OK;
 }
 
 /* The directory cannot verify a successor CA's items. They count if a member recorded them, but
@@ -192,7 +187,7 @@ static int restored_settings_take(
     }
     arena_init(&arena, ENTRY_ARENA_LIMIT);
     int decoded = entry_decode(record->payload, &arena, &entry);
-    int status = decoded == STATUS_NO_MEMORY ? no_memory(err) : STATUS_OK;
+    int status = decoded == STATUS_NO_MEMORY ? error_no_memory(err) : STATUS_OK;
     for (size_t i = 0; decoded == STATUS_OK && status == STATUS_OK && i < entry.draft->n_events;
          i++) {
         const Zhurnal__V1__Event *event = entry.draft->events[i];
@@ -601,7 +596,7 @@ static int write_records(void *arg, const struct record *records, size_t count, 
             bounds->membership_index = records[i].index;
         }
         if (!note_school(&records[i])) {
-            return no_memory(err);
+            return error_no_memory(err);
         }
     }
     bounds->last_index = records[count - 1].index;
@@ -680,7 +675,7 @@ static int write_content(struct error *err)
     (void)directory_join(path, restore.options->data, ASSIGNMENT_RESTORED_FILE);
     const int status = encode_message(&restore.content.base, &arena, &encoded)
         ? file_replace(path, encoded, FILE_OF_DIRECTORY_OWNER, err)
-        : no_memory(err);
+        : error_no_memory(err);
     arena_reset(&arena);
     return status;
 }
