@@ -14,7 +14,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Each allocation is rounded up to this size on every machine. Verdicts depend on the total. */
+/* Allocation sizes are rounded up to a multiple of this. It must be the same on every machine,
+ * because the verdict on an entry depends on how much of the arena's limit is used. */
 enum { ARENA_ALIGNMENT = 16 };
 
 struct arena_block;
@@ -68,7 +69,7 @@ static inline void *arena_take_as(struct arena *arena, size_t size, size_t count
 void *arena_grow_as(struct arena *arena, void *items, size_t count, size_t item_size,
     size_t item_counted, size_t *room);
 
-/* A position in the arena. arena_return() undoes all allocations and charges made after it. */
+/* A saved position. arena_return() undoes all allocations and arena_charge() calls after it. */
 struct arena_mark {
     struct arena_block *block;
     uint8_t *next;

@@ -10,16 +10,15 @@
 #include "base/buffer.h"
 #include "base/status.h"
 
-/* Who may read a new file. */
 enum file_access {
     FILE_PRIVATE, /* The mode is 0600. */
-    /* 0600 too, but root gives the file to the owner of the directory, such as a service. */
+    /* Mode 0600. If root writes the file, the directory's owner (such as a service) gets it. */
     FILE_OF_DIRECTORY_OWNER,
     FILE_PUBLIC, /* The mode is 0644, whatever the umask is. */
     FILE_BY_UMASK,
 };
 
-/* A smaller file is read into one block of memory, so buffer_wipe() leaves no copy of a key. */
+/* Bytes per read. A smaller file needs one allocation, so buffer_wipe() misses no copy of it. */
 enum { FILE_READ_PIECE = 128 << 10 };
 
 /* Appends the file, which may be a pipe, to out. STATUS_NOT_FOUND: there is no such file.
@@ -40,7 +39,7 @@ int file_replace(
 /* Like file_replace(), but writes `draft`, a path in the same directory, instead of PATH.new. */
 int file_replace_through(const char *path, const char *draft, struct bytes contents,
     enum file_access access, struct error *err);
-/* Replaces the file unless it has these contents and this mode. For FILE_PRIVATE, FILE_PUBLIC. */
+/* Replaces the file if its contents or mode differ. `access` is FILE_PRIVATE or FILE_PUBLIC. */
 int file_replace_if_changed(
     const char *path, struct bytes contents, enum file_access access, struct error *err);
 

@@ -28,8 +28,8 @@ enum grpc_code {
 /* Returns a static name such as "INVALID_ARGUMENT", or "UNKNOWN" if the number is not a code. */
 const char *grpc_code_name(int code);
 
-/* Returns true if the failure may be limited to one node, so that another node may answer. The
- * outcome of a write is then unknown. */
+/* Returns true if the failure may be limited to one node, so that another node may answer. After
+ * such a failure, the caller cannot know whether a write was recorded. */
 bool grpc_code_is_of_node(enum grpc_code code);
 
 #endif

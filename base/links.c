@@ -25,7 +25,7 @@ static const struct links_timers fast_timers = {.name = "fast",
     .silent_ms = 10000,
     .probe_ms = FAST_PROBE_MS};
 
-/* These timers allow a link to stall for three seconds, plus one second in a modem's queue. */
+/* Timers for a network that may stall for three seconds, plus one second in a modem's queue. */
 static const struct links_timers slow_timers = {.name = "slow",
     .election_ms = SLOW_ELECTION_MS,
     .heartbeat_ms = SLOW_HEARTBEAT_MS,

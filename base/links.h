@@ -18,9 +18,9 @@ struct links_timers {
     unsigned pull_silence_ms; /* After this silence, entries are fetched from another member. */
     unsigned call_ms; /* The timeout of a short call to a member, including the time to connect. */
     unsigned patrol_ms; /* The interval at which members compare their signed settings. */
-    unsigned fresh_ms;  /* How long a read waits for fresh data. An election takes less. */
+    unsigned fresh_ms;  /* How long a read waits for up-to-date data. It outlasts an election. */
     unsigned silent_ms; /* A member that is silent for longer is reported. */
-    unsigned probe_ms;  /* A portal checks this often that each node's data is younger than this. */
+    unsigned probe_ms; /* A portal's interval for checking each node, and the data age it allows. */
     /* Limits for the bytes of entries in one message, and in flight to one member. A member hears
      * nothing from the sender until a message is complete. 0: as many as the protocol allows. */
     unsigned message_bytes, flight_bytes;

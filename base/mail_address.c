@@ -10,7 +10,7 @@ static bool has_only(const char *text, size_t size, const char *allowed)
     return size > 0 && strspn(text, allowed) >= size;
 }
 
-/* Some Unicode letters become ASCII signs, so the result is checked and not the input. */
+/* Conversion turns some Unicode letters into ASCII punctuation, so its result is checked too. */
 static bool host_to_ascii(const char *host, size_t size, char out[MAIL_ADDRESS_SIZE])
 {
     char *ascii = NULL;

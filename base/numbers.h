@@ -42,7 +42,7 @@ static inline int numbers_compare_at(const void *a, const void *b)
     return numbers_compare(*(const uint64_t *)a, *(const uint64_t *)b);
 }
 
-/* The numbers need not be sorted. */
+/* Returns whether the array contains `wanted`. The array need not be sorted. */
 static inline bool numbers_have(const uint64_t *numbers, size_t count, uint64_t wanted)
 {
     for (size_t i = 0; i < count; i++) {

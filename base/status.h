@@ -53,7 +53,6 @@ struct error {
 /* Returns the static text of a status, and never NULL. */
 const char *status_text(int status);
 
-/* Returns the gRPC code that clients get for this status. */
 int status_to_grpc(int status);
 
 /* Sets the status and the sentence, and returns status. err may be NULL. */

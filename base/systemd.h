@@ -3,7 +3,6 @@
 #ifndef BASE_SYSTEMD_H
 #define BASE_SYSTEMD_H
 
-/* Sends a state such as "READY=1" to systemd. */
 void systemd_notify(const char *state);
 
 #endif

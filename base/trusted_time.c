@@ -170,8 +170,9 @@ static bool goes_back(const struct trusted_time *time, unsigned jump)
     return after_ms < time->jumps[jump].offset_before_ms;
 }
 
-/* A member that was stopped records a backward jump late or never, so its list makes entries look
- * too old. `told` must have each such jump of `time`, at most lost_ms later by its run time. */
+/* Whether another member's list (`told`) has each backward clock jump of `time`, at most lost_ms of
+ * run time later. A member that was stopped records such a jump late or never, so its list would
+ * make entries look too old. */
 static bool has_seen_jumps_back(const struct trusted_time *told, const struct trusted_time *time)
 {
     const int64_t lost_ms = time->began_boot_ms - told->began_boot_ms;

@@ -17,10 +17,11 @@
 
 enum {
     TRUSTED_TIME_WAIT_MS = 7 * 24 * 3600 * 1000,
-    TRUSTED_TIME_JUMP_MS = 60000, /* A smaller change of the offset does not count as a jump. */
+    TRUSTED_TIME_JUMP_MS = 60000, /* Smaller changes of the clocks do not count as jumps. */
     /* A delayed message looks like a jump back for a moment. So a jump back must last this long. */
     TRUSTED_TIME_BACK_MS = 15000,
-    TRUSTED_TIME_LONGER_MS = 10000, /* Another member's list is used only if this much longer. */
+    /* Another member's list of clock jumps is used only if it covers this much more time. */
+    TRUSTED_TIME_LONGER_MS = 10000,
     TRUSTED_TIME_JUMPS_MAX = 16,
     TRUSTED_TIME_SIZE = 8 * (6 + 3 * TRUSTED_TIME_JUMPS_MAX),
 };
@@ -36,22 +37,22 @@ struct trusted_time_jump {
     uint64_t index; /* The index of the last entry before the jump. */
 };
 
-/* Private. Zeroed at first. The run time is the time since the first reading, without the time in
- * which the machine was off. An offset is a time of the wall clock minus the run time. */
+/* The history of clock jumps. Private; zeroed at first. "Run time" is the time since the first
+ * reading while the machine was on. An "offset" is the wall clock minus the run time. */
 struct trusted_time {
     int64_t began_boot_ms; /* CLOCK_BOOTTIME minus the run time. */
-    int64_t offset_ms;     /* The offset since the last jump. */
+    int64_t offset_ms;     /* Wall clock minus run time, since the last clock jump. */
     int64_t trusted_offset_ms;
-    int64_t uncertain_run_ms; /* Since this run time the offset has been above the trusted one. */
-    int64_t least_offset_ms;  /* The lowest offset since uncertain_run_ms. */
-    unsigned jump_count;      /* The first reading counts as a jump. */
+    int64_t uncertain_run_ms; /* The run time since which offset_ms exceeds trusted_offset_ms. */
+    int64_t least_offset_ms;  /* The lowest value of offset_ms since uncertain_run_ms. */
+    unsigned jump_count;      /* Items in `jumps`. The first clock reading counts as a jump too. */
     struct trusted_time_jump jumps[TRUSTED_TIME_JUMPS_MAX];
 };
 
 /* Records a reading of the clocks. Call it often. `index` is that of the newest entry. */
 void trusted_time_note(struct trusted_time *time, struct trusted_time_reading now, uint64_t index);
-/* Call it if the clocks went back but give no reading. It restarts the week for which a jump ahead
- * is not trusted. */
+/* Call this if the clocks went back, but there is no reading for trusted_time_note(). It restarts
+ * the week during which a forward jump of the clocks is not trusted. */
 void trusted_time_note_back(struct trusted_time *time);
 /* Call it when CLOCK_BOOTTIME has restarted, or is now that of another machine. last_boot_ms is the
  * last reading of the old clock. */
@@ -59,7 +60,7 @@ void trusted_time_reboot(struct trusted_time *time, int64_t last_boot_ms, int64_
 
 /* Returns the trusted time. It is never later than now.shown_ms. The first reading is trusted. */
 int64_t trusted_time_ms(const struct trusted_time *time, struct trusted_time_reading now);
-/* Returns true after the first week of run time. A wrong first reading then has no effect. */
+/* Whether the clocks were watched for a week, so that a wrong first reading has no effect. */
 bool trusted_time_is_proven(const struct trusted_time *time, int64_t boot_ms);
 
 /* Returns how much time has really passed since the entry at `index` was recorded at recorded_ms.
@@ -71,11 +72,11 @@ int64_t trusted_time_age_ms(
 void trusted_time_encode(const struct trusted_time *time, uint8_t out[TRUSTED_TIME_SIZE]);
 bool trusted_time_decode(struct trusted_time *time, const uint8_t in[TRUSTED_TIME_SIZE]);
 
-/* Encodes `time` for another member, as if CLOCK_BOOTTIME were 0 now. A delay in the network only
- * makes data look younger. */
+/* Encodes `time` for sending to another member, as if CLOCK_BOOTTIME were 0 now. A network delay is
+ * harmless: it only makes data look younger, so nothing is deleted too early. */
 void trusted_time_tell(
     const struct trusted_time *time, int64_t boot_ms, uint8_t out[TRUSTED_TIME_SIZE]);
-/* Replaces `time` by another member's bytes, if that member has watched the clocks for longer. */
+/* Replaces `time` by what another member has sent, if that one has watched the clocks longer. */
 void trusted_time_hear(
     struct trusted_time *time, int64_t boot_ms, const uint8_t in[TRUSTED_TIME_SIZE]);
 

@@ -14,7 +14,6 @@
 
 enum { CONFIG_KEYS_MAX = 48, CONFIG_EXPIRY_WARN_DAYS = 30 };
 
-/* The type of a value, and of the field that holds it. */
 enum config_type {
     CONFIG_TEXT,     /* An array of char. */
     CONFIG_PATH,     /* An array of char. It may contain " #" if such a file exists. */
@@ -55,8 +54,9 @@ struct config_file {
     unsigned faults, warnings;
     bool is_read; /* False: the file could not be read at all. */
     const struct config_key *keys;
-    int lines[CONFIG_KEYS_MAX];        /* For each key, the last line that names it, or 0. */
-    char configured[CONFIG_KEYS_SIZE]; /* See config_keys.h. The values of lists are left out. */
+    int lines[CONFIG_KEYS_MAX]; /* For each key, the last line that names it, or 0. */
+    /* The keys that the file sets, as text (config_keys.h). The values of lists are left out. */
+    char configured[CONFIG_KEYS_SIZE];
 };
 
 /* Sets the fields that have a default. The last row of keys is {0}. */

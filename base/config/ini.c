@@ -23,7 +23,6 @@ static bool is_utf16(struct bytes content, bool *is_big_endian)
     return *is_big_endian || (first == 0xff && second == 0xfe) || (first != 0 && second == 0);
 }
 
-/* Writes one letter as UTF-8, and returns its size. */
 static size_t put_letter(uint32_t letter, char *out)
 {
     static const uint8_t first_bits[] = {0, 0, 0xc0, 0xe0, 0xf0};
@@ -195,12 +194,12 @@ static bool end_line(char *text, char *stop)
     return has_nul;
 }
 
-/* Returns false without memory. */
+/* Parses one line and adds it to `ini`, unless it is empty or a comment. False: out of memory. */
 static bool add_line(struct ini *ini, char *text, char *stop, int number, size_t *room)
 {
     bool has_nul = end_line(text, stop);
     if (strncmp(text, BYTE_ORDER_MARK, strlen(BYTE_ORDER_MARK)) == 0) {
-        text += strlen(BYTE_ORDER_MARK); /* Joined files have a mark in later lines too. */
+        text += strlen(BYTE_ORDER_MARK); /* Concatenated files have one in later lines too. */
     }
     char *start = skip_spaces(text);
     if (*start == '\0' || *start == '#' || *start == ';') {

@@ -60,7 +60,6 @@ static int take(const struct option_row *row, const char *text, struct error *er
 
 /* ---- the command line ---- */
 
-/* The rows, converted to the tables that getopt_long(3) takes. */
 struct parser {
     const struct option_row *rows[ROWS_MAX];
     struct option longs[ROWS_MAX + 1];
