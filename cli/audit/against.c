@@ -23,7 +23,8 @@ static struct against_school *find_school(const struct against *against, uint64_
     return NULL;
 }
 
-/* Call this before the school's first entry: the recoveries so far have kept no entry of it. */
+/* Starts to track a school. Call it before the school's first entry, because it notes for each
+ * recovery so far that the recovery has kept no entry of this school. */
 static int follow_school(struct against *against, uint64_t id)
 {
     if (find_school(against, id) != NULL) {
@@ -231,8 +232,9 @@ static bool knows_another(
         memcmp(piece->leaves.bytes + (size - 1) * SHA256_SIZE, entry->leaf, SHA256_SIZE) != 0;
 }
 
-/* Membership records are not sent when only one school is read. An epoch is then taken to begin
- * after the entries that its recovery has kept for certain. */
+/* Tells against->backdated which epochs and evidence times the school's entries have passed. When
+ * only one school is read, no membership records mark the start of an epoch. It is then taken to
+ * begin after the entries that its recovery has kept for certain. */
 static int pass_bounds(struct against *against, struct against_school *school)
 {
     const struct proof_history shown = evidence_history(&school->recoveries);
@@ -352,7 +354,7 @@ static uint64_t epoch_of_report(const struct against *against, const struct evid
     if (trees.count > 0) {
         return trees.at[0].epoch;
     }
-    /* Without checkpoints, only the report's time shows whether it was made after this recovery. */
+    /* With no checkpoints, only its time shows if the report is newer than its last recovery. */
     const int64_t *next_ms = (const void *)against->next_times.bytes;
     const uint64_t last = report->recoveries - 1;
     return last < against->next_times.size / sizeof *next_ms &&
@@ -378,9 +380,9 @@ static void validate(const struct against *against, struct against_result *resul
         result->limit = evidence_limit(piece, &shown, against->first_epoch);
     }
     if (result->other_tree != NULL) {
-        result->word = WITNESS_CHANGED; /* After a recovery the digest would differ too. */
+        result->word = WITNESS_CHANGED; /* Not a loss: that would change the digest too. */
     } else if (result->differs) {
-        /* Without leaves the difference may be anywhere, also in the last entry. */
+        /* Evidence without leaf hashes cannot locate the difference: assume its last entry. */
         const uint64_t at = result->school_index != 0 ? result->school_index : covered;
         result->word = at <= result->limit ? WITNESS_CHANGED : WITNESS_LOST;
     } else if (result->size < covered) {

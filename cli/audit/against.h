@@ -11,23 +11,23 @@
 
 #include "cli/audit/backdated.h"
 
-/* The result of comparing the log with one piece of evidence. */
 struct against_result {
     const struct evidence *evidence;
     enum witness_word word;
-    uint64_t size;  /* For a report, the log's record count. Otherwise the school's entry count. */
-    uint64_t limit; /* How many of these no later recovery has touched, or COMPARISON_NO_LIMIT. */
-    bool differs;   /* If false, the log agrees with the evidence as far as the log goes. */
-    /* The number of the report's records that have erased parts, and whose school has no checkpoint
-     * in the report. The report's digest proves nothing about these records. */
+    uint64_t size; /* For a report, the log's record count. Otherwise the school's entry count. */
+    /* How many of the first `size` no later recovery has touched, or COMPARISON_NO_LIMIT. */
+    uint64_t limit;
+    bool differs; /* If false, the log agrees with the evidence as far as the log goes. */
+    /* How many of a report's records cannot be checked: they have erased parts, so the report's
+     * digest proves nothing about them, and the report has no checkpoint of their school. */
     uint64_t unvouched;
-    /* A report's digest fits, but this one of its checkpoints does not. NULL: there is none. */
+    /* A report's checkpoint that differs from the log although its digest matches, or NULL. */
     const struct checkpoint *other_tree;
     /* The first entry that differs, if the evidence has leaves. Otherwise both fields are 0. */
     uint64_t school_index, index;
     bool is_entry_intact;  /* A receipt's entry is unchanged, but the history before it differs. */
     char *entry;           /* The entry as `replay` shows it. May be NULL. */
-    struct buffer payload; /* That entry's bytes. Only with keeps_leaves, and not for a receipt. */
+    struct buffer payload; /* Bytes of the differing entry. Needs keeps_leaves; not for receipts. */
     int64_t last_s; /* The time of the entry with which a checkpoint ends. 0: there is none. */
 };
 
@@ -38,7 +38,7 @@ struct against_school {
     struct buffer recoveries; /* An array of struct proof_recovery. */
     struct buffer leaves;     /* Filled only if against->keeps_leaves is set. */
     struct time_bounds bounds;
-    size_t recoveries_ahead; /* How many of the last known recoveries the log has not reached. */
+    size_t recoveries_ahead; /* How many items at the end of `recoveries` are not reached yet. */
 };
 
 struct against {
@@ -53,8 +53,9 @@ struct against {
     uint64_t records;
     uint8_t digest[SHA256_SIZE];
     uint64_t first_epoch, epoch;
-    struct buffer recoveries; /* The whole log's struct proof_recovery. Each counts records. */
-    struct buffer next_times; /* For each recovery, the next entry's time, if any: int64_t ms. */
+    /* Array of struct proof_recovery for the log: `kept` counts records. */
+    struct buffer recoveries;
+    struct buffer next_times; /* Array of int64_t: the ms of the first entry after each recovery. */
     struct backdated backdated;
 };
 

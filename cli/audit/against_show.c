@@ -15,7 +15,6 @@ static const char *const KINDS[] = {[EVIDENCE_REPORT] = "report",
     [EVIDENCE_RECEIPT] = "receipt",
     [EVIDENCE_LEAVES] = "leaves"};
 
-/* Returns how many records of the log, or entries of its school, a piece of evidence covers. */
 static uint64_t covered_by(const struct evidence *piece)
 {
     return piece->kind == EVIDENCE_REPORT ? piece->report.records
@@ -118,7 +117,7 @@ static void say_cause(const struct against_result *result)
     }
 }
 
-/* Reports on the signature, because a mistyped or invented checkpoint proves no change. */
+/* Warns if the piece's signature is not verified: an invented checkpoint proves no change. */
 static void say_signature(const struct evidence *piece, const struct note_keys *keys)
 {
     struct checkpoint checkpoint;

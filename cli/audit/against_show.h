@@ -12,7 +12,7 @@
  * may be empty, are used to check whether the cluster has signed the piece. */
 void against_show_differences(const struct against *against, const struct note_keys *keys);
 
-/* Explains backdated entries in the same way. Returns false if confirmed evidence shows one. */
+/* Explains backdated entries on standard error. Returns false if confirmed evidence shows one. */
 bool against_show_backdated(const struct against *against);
 /* Returns an array with an object for each backdated entry, or NULL if memory runs out. */
 json_t *against_show_backdated_json(const struct backdated *found);

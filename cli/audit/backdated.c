@@ -47,9 +47,9 @@ static void raise_latest(struct backdated *found, struct time_bound bound)
     *latest = bound.seen.time > latest->seen.time ? bound : *latest;
 }
 
-/* After a restore the old cluster may run on, and a witness may still call it. A second restore may
- * bring back entries that the first one lacked. So what was seen in another epoch proves no later
- * time than that of the last entry before the recovery. */
+/* Old and restored clusters may run side by side, and a witness may call either. A second restore
+ * may also bring back entries that the first one lacked. So a bound from another epoch counts as
+ * confirmed only up to the time of the last entry before the recovery. */
 void backdated_pass(struct backdated *found, struct time_bound bound)
 {
     if (is_in_future(found, bound)) {

@@ -24,32 +24,34 @@ struct time_bound {
 /* The time bounds of one school. Initialize it with zeros. */
 struct time_bounds {
     struct buffer all; /* An array of struct time_bound. */
-    size_t passed;     /* The number of bounds whose size the log has passed. */
+    size_t passed; /* How many items of `all` have an entry count that the log has gone beyond. */
 };
 
 struct backdated_entry {
     uint64_t school, index;
     int64_t time_s;          /* The entry's timestamp. */
     struct time_bound bound; /* The latest time at which the entry did not exist yet. */
-    struct buffer payload;   /* Empty if too many entries were found before this one. */
+    struct buffer payload; /* The entry's bytes. Empty if too many entries were found before it. */
 };
 
 /* A break in the log's time: a recovery, or an entry whose time is before the time of the previous
  * entry. Only `clock reset` allows such an entry. */
 struct clock_step {
     uint64_t epoch;         /* The epoch that the recovery began. 0: the clocks were set back. */
-    uint64_t school, index; /* These identify the entry with the earlier time. */
-    int64_t from_s, to_s;   /* The times of the entries before and after the step. 0: none. */
-    struct buffer payload;  /* That entry's bytes, or the recovery's record if it was read. */
+    uint64_t school, index; /* The entry whose time is before that of the previous entry. */
+    int64_t from_s, to_s;   /* The times of the entries before and after the break. 0: none. */
+    /* The bytes of the entry at `index`, or of the recovery's record if read. */
+    struct buffer payload;
 };
 
-/* In the arrays of two, [0] is for unconfirmed evidence and [1] for confirmed evidence. */
+/* The search for backdated entries. In arrays of two, [1] is for evidence that a majority of the
+ * nodes has confirmed, and [0] for other evidence. */
 struct backdated {
     int64_t now_s, previous_ms;
     uint64_t epoch;
     int64_t recovered_s;         /* The time of the last entry before this epoch. */
     struct time_bound latest[2]; /* The latest of the bounds that the log has passed. */
-    /* A bound later than now_s, which means that an auditor's clock is wrong. It is not used. */
+    /* Evidence dated after now_s, so an auditor's clock is wrong. It only causes a warning. */
     struct time_bound future;
     struct backdated_entry *entries; /* Only accepted entries are listed. */
     size_t count, room;
@@ -68,8 +70,8 @@ void backdated_pass_size(struct backdated *found, struct time_bounds *bounds, ui
 /* Call this for the first epoch of the log, and for each recovery. `membership` may be empty.
  * Returns STATUS_OK or STATUS_NO_MEMORY. */
 int backdated_begin_epoch(struct backdated *found, uint64_t epoch, struct bytes membership);
-/* Entries after a recovery are newer than everything seen in earlier epochs, however many entries
- * were lost. Call this after backdated_begin_epoch(), at the recovery's own record. */
+/* Applies all bounds of earlier epochs, because entries after a recovery are newer than them,
+ * however many were lost. Call this after backdated_begin_epoch(), at the recovery's record. */
 void backdated_pass_epoch(struct backdated *found, const struct time_bounds *bounds);
 /* Notes that a recovery kept entries after `index` that a majority may never have stored. */
 void backdated_uncertain_after(struct backdated *found, uint64_t index);

@@ -7,16 +7,17 @@
 
 #include "cli/client/session.h"
 
-/* Seconds since 1970. Both are 0 if no majority has confirmed the node. */
+/* Our clock and the cluster's, in seconds since 1970. Both 0: no majority confirmed the node. */
 struct current_time {
     int64_t own_s, cluster_s;
 };
 
-/* The caller must be allowed to get proofs of the school. */
+/* Waits until the node is up to date, and returns the time. The caller's certificate must be
+ * allowed to get proofs of the school. */
 struct current_time current_time_ask(
     struct cli_session *session, unsigned endpoint, uint64_t school);
 
-/* Returns the earlier time, so that a clock that is ahead makes no entry seem backdated. */
+/* Returns the earlier of the two clocks, so that a fast clock makes no entry seem backdated. */
 static inline int64_t current_time_s(struct current_time time)
 {
     return time.own_s < time.cluster_s ? time.own_s : time.cluster_s;

@@ -71,7 +71,7 @@ static int read_in(const char *directory, const char *name, struct buffer *out, 
     return file_read(path, BUFFER_SIZE_MAX / 2, out, err);
 }
 
-/* An archive has `checkpoint` and `leaves`, and so has each copy that a witness keeps. */
+/* Reads the files `checkpoint` and `leaves` of an archive, or of a witness's saved history. */
 static int read_leaves(struct evidence_list *list, const char *directory, struct error *err)
 {
     struct evidence piece = {.kind = EVIDENCE_LEAVES, .file = directory};
@@ -202,7 +202,7 @@ uint64_t evidence_first_epoch(const struct proof_history *shown, const struct ch
     return shown->recovery_count > 0 ? FOUNDING_EPOCH : present->epoch;
 }
 
-/* If the log has never been in that epoch, a restore may have dropped any of the entries. */
+/* Returns 0 if the log was never in `epoch`: a restore may then have dropped any entry. */
 uint64_t evidence_limit_since(
     uint64_t epoch, const struct proof_history *shown, uint64_t first_epoch)
 {

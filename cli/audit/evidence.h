@@ -14,14 +14,14 @@ enum { EVIDENCE_FILE_MAX = 16 << 20, EVIDENCE_PIECES_MAX = 4096 };
 enum evidence_kind {
     EVIDENCE_REPORT,     /* The digest of the whole log. */
     EVIDENCE_CHECKPOINT, /* The root of one school. */
-    EVIDENCE_RECEIPT,    /* One leaf. The checkpoint of a receipt is a piece of its own. */
+    EVIDENCE_RECEIPT,    /* One entry's leaf. The receipt's checkpoint is listed separately. */
     EVIDENCE_LEAVES,     /* All leaves of one school, from a witness or an archive. */
 };
 
 struct evidence_report {
     uint64_t records;
     uint64_t recoveries;
-    int64_t made_s; /* Since 1970 UTC. 0: the report gives neither its time nor its recoveries. */
+    int64_t made_s; /* The report's time since 1970 UTC. 0: it and `recoveries` are unknown. */
     uint8_t digest[SHA256_SIZE];
     /* The schools' checkpoints at the report's last record. They also prove entries with erased
      * texts. Reports up to release 0.2.0 have none. */
@@ -48,11 +48,11 @@ struct evidence {
     struct buffer note;           /* The checkpoint with its signatures. It may have none. */
     struct evidence_report report;
 
-    uint64_t school_index; /* This and leaf_data are set for a receipt. */
+    uint64_t school_index; /* A receipt only: its entry's position in the school, and leaf_data. */
     uint8_t leaf_data[TREE_LEAF_DATA_SIZE];
 
     struct buffer leaves;
-    struct buffer recoveries; /* An array of struct proof_recovery. */
+    struct buffer recoveries; /* The school's recoveries, as an array of struct proof_recovery. */
     bool knows_recoveries;    /* Only a witness knows the recoveries. */
     struct buffer times;      /* An array of struct witness_time. A report has none. */
     uint32_t received_day;    /* The day on which a printout left the school. 0: not a printout. */
@@ -99,7 +99,7 @@ void evidence_free(struct evidence_list *list);
 
 /* ---- recoveries of a school ---- */
 
-/* Borrows an array of struct proof_recovery. The history has no leaves. */
+/* Wraps an array of struct proof_recovery, which it borrows, as a history without leaves. */
 struct proof_history evidence_history(const struct buffer *recoveries);
 
 /* Returns the epoch in which a log began, for a caller that has only an answer of GetProof. */

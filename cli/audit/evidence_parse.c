@@ -335,7 +335,7 @@ enum count { ACCEPTED, EVENTS, REFUSED, DUPLICATES, OTHERS, RECOVERIES, COUNTS }
 struct report_reader {
     struct evidence piece;
     bool has_cluster;
-    unsigned numbers; /* How many numbers came between the cluster and the first time. */
+    unsigned numbers; /* How many numbers were read between the cluster id and the first time. */
     unsigned times;   /* How many times came after the cluster. */
     uint64_t counts[COUNTS];
     unsigned count_count;
@@ -365,8 +365,8 @@ static int damaged_report(const struct parser *p, const char *why)
     return error_set(p->err, STATUS_INVALID, "a report in it is truncated or damaged: %s", why);
 }
 
-/* Somebody may have typed just the three lines that matter. Otherwise the counts must add up, so
- * that a typing error does not look like a forgery. */
+/* Adds the report that was read. It may be only a cluster id, a record count and a digest, typed by
+ * hand. Otherwise its counts must add up, so that a typing error does not look like a forgery. */
 static int end_report(const struct parser *p, struct report_reader *r)
 {
     const uint64_t *n = r->counts;
@@ -408,7 +408,7 @@ static int take_report_word(
     if (take_time(at, word, &r->last_time_s)) {
         r->times++;
     } else if (!number_of(word, &number)) {
-        /* This word is not a number, and is not compared. */
+        /* Other words of a report are labels or names, and are ignored. */
     } else if (r->has_cluster && r->times == 0) {
         r->piece.report.records = number;
         r->numbers++;
@@ -426,8 +426,8 @@ static int add_to_report(const struct parser *p, const struct checkpoint *checkp
         : no_memory(p);
 }
 
-/* Skips other text, such as the heading of a page. A checkpoint that has a signature, or that comes
- * after the next report, does not belong to this report. */
+/* Reads the next checkpoint of a report, skipping other text such as a page heading. A checkpoint
+ * that has a signature, or comes after the next report begins, is not this report's. */
 static int take_report_checkpoint(const struct parser *p, const char **at)
 {
     char word[WORD_SIZE];
@@ -480,7 +480,7 @@ static int parse_words(const struct parser *p, const char *text)
             status = check_report_ended(p, &report);
             status = status == STATUS_OK ? take_report_checkpoints(p, &at) : status;
         } else if (origin != NULL) {
-            report = (struct report_reader){0}; /* This ends a report of one school. */
+            report = (struct report_reader){0}; /* A one-school report ends at its checkpoint. */
             status = take_checkpoint(p, &at, origin);
         } else {
             status = take_report_word(p, &report, &at, word);
@@ -534,7 +534,6 @@ static int take_json(const struct parser *p, json_t *object)
     return status;
 }
 
-/* Returns the end of the JSON object that begins at `open`, or NULL. */
 static char *end_of_object(char *open)
 {
     enum { DEPTH_MAX = 8, OBJECT_MAX = 1 << 20 };
@@ -586,7 +585,8 @@ static int parse_objects(const struct parser *p, char *text)
 
 /* ---- a file ---- */
 
-/* JSON, quoted-printable and times need one of { = :. All other evidence has a long word. */
+/* To be read as evidence, a text needs one of the characters "{=:" (JSON, quoted-printable, a
+ * time), or a word that is longer than any number (a hash, an id). */
 bool evidence_may_quote(const char *text)
 {
     size_t word = 0;

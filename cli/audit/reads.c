@@ -103,7 +103,6 @@ static void name_object(const recorded_read *read, char out[READS_TEXT_SIZE])
     }
 }
 
-/* Writes the reader's role in words, such as "class teacher". */
 static void name_role(const recorded_read *read, char out[ROLE_SIZE])
 {
     const int role = (int)(read->role != 0 ? read->role : read->reader_role);
@@ -375,7 +374,7 @@ static bool check_day(const char *option, uint32_t day)
 static int64_t begin_of(uint32_t day, int32_t offset_minutes)
 {
     int64_t time_ms = civil_day_number(day) * MS_IN_DAY - (int64_t)offset_minutes * MS_IN_MINUTE;
-    return time_ms > 2 ? time_ms : 2; /* In a request, 0 means no limit. */
+    return time_ms > 2 ? time_ms : 2; /* Keep it positive: in a request, 0 means no limit. */
 }
 
 /* Days are in the school's time zone, which only an answer of a node gives. So this first asks for

@@ -17,7 +17,7 @@ static struct {
     struct note_keys keys;
 } job;
 
-/* Call rpc_answer_deinit() in every case. */
+/* Fetches a proof and verifies its checkpoint. Call rpc_answer_deinit() in every case. */
 static int get_proof(const Zhurnal__V1__GetProofRequest *request, struct rpc_answer *answer,
     struct checkpoint *checkpoint)
 {
@@ -76,7 +76,6 @@ static int get(const struct context *context, const char *index)
 
 /* ---- verifying one ---- */
 
-/* The result of comparing a receipt with the school's current tree. */
 struct finding {
     enum witness_word word;
     bool is_later; /* The receipt's entry is there, but a later entry of its checkpoint is not. */
@@ -114,7 +113,7 @@ static struct finding finding_of(const struct evidence *piece,
                 : piece->school_index > present->size               ? WITNESS_BEHIND
                                                                     : WITNESS_CHANGED};
     }
-    /* If the entry is there, a recovery or a lagging node does not invalidate its receipt. */
+    /* The entry is there. Later entries matter only if no recovery or lag explains the change. */
     const bool is_later = old->size <= limit && old->size <= present->size &&
         !merkle_is_consistent(old->size, old->root, present->size, present->root, &consistency);
     return (struct finding){is_later ? WITNESS_CHANGED : WITNESS_SAME, is_later};

@@ -181,7 +181,7 @@ struct replay {
     bool not_sent;
     char sentence[RPC_SENTENCE_MAX];
     struct epoch_changed changed; /* Its epoch is 0, unless an epoch change ended the call. */
-    int failed;                   /* An exit code: a record could not be shown. */
+    int failed;                   /* The exit code, if a record could not be shown. */
     bool unwritable;              /* Standard output cannot be written. main() prints why. */
 };
 
@@ -293,7 +293,7 @@ static void poll_reader(uv_timer_t *timer)
     }
 }
 
-/* A node ends a call with RESOURCE_EXHAUSTED if the reader, such as `less`, is too slow. */
+/* Whether to call again. RESOURCE_EXHAUSTED may only mean a slow reader, such as `less`. */
 static bool may_go_on(const struct replay *replay, bool has_shown, uint64_t lost_ms)
 {
     return (replay->code == GRPC_UNAVAILABLE ||
@@ -317,7 +317,7 @@ static bool enter_epoch(struct replay *replay)
     say("the cluster was restored or recovered. What was read is right up to index %" PRIu64
         ": discard the rest, and continue with --epoch %" PRIu64 " --from %" PRIu64,
         changed->certain_index, changed->epoch, changed->certain_index + 1);
-    /* A script that knows nothing of epochs expects a record in each line. */
+    /* Print this only with --epoch: other scripts expect a record in each line. */
     if (replay->json && replay->given_epoch != 0) {
         (void)json_out_print(
             json_pack("{s{so so}}", "epochChanged", "epoch", json_out_decimal(changed->epoch),

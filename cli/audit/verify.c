@@ -35,7 +35,7 @@ static struct {
     bool has_scope, must_compare;
     struct progress progress;      /* The progress of reading a node's log. */
     char *other_entry;             /* A copy's entry that differs from the longest copy. */
-    struct erased_findings erased; /* The findings of the copy that lacks the most texts. */
+    struct erased_findings erased; /* Counts of erased texts, from the copy that lacks most. */
     uint64_t uncovered;            /* Erased parts of backups that no erasure record covers. */
     struct verify_observer *observer;
     struct school_names names; /* Empty if the observer has the names. */
@@ -188,8 +188,8 @@ static int check_digests(const struct verify_copy *copy, struct error *err)
     return status;
 }
 
-/* A backup may come from a node that had received erased records from another node, but not yet
- * their erasure record. So for a backup an uncovered part is only a warning. */
+/* Checks that an erasure record permits each erased text. For a backup, a missing one is only a
+ * warning: its node may have got erased records from another node before their erasure record. */
 static int check_erased(const struct verify_copy *copy, struct error *err)
 {
     struct erased_findings found;
@@ -221,8 +221,8 @@ static int take_quietly(
     return verifier_compare(arg, record, said, err);
 }
 
-/* A wrong digest does not say which record was changed. If the first copy's digest is wrong, the
- * second copy shows the record. Only an observer needs that, so a plain `verify` skips it. */
+/* Locates the wrong record of copy i, which a wrong digest alone cannot do. For the first copy,
+ * this reads the second one to compare. Only an observer needs that, so plain `verify` skips it. */
 static struct wrong_record find_wrong_record(size_t i)
 {
     const struct records_taker taker = {
@@ -512,8 +512,8 @@ bool verify_hides_names(void)
 int verify_run(const struct context *context, struct verify_observer *observer)
 {
     verify.observer = observer;
-    /* A person who changes a node must not know the sample beforehand. The seed is short to
-     * type. */
+    /* The seed picks the sample to compare. It is random, so that a forger cannot know the sample
+     * beforehand, and small, so that it is easy to type. */
     uint64_t *seed = &verify.comparison.outcome.seed;
     *seed = *seed != 0 ? *seed : 1 + random_id() % SEED_MAX;
     int code = log_keys_load(context, verify.keys_file, &verify.keys);
@@ -534,7 +534,7 @@ int verify_run(const struct context *context, struct verify_observer *observer)
     return observer->lacks_answers ? EXIT_UNREACHABLE : code;
 }
 
-/* Operands come only from `backup verify --against`. Together they name one backup. */
+/* Only `backup verify --against` passes operands. They are the paths of one backup. */
 static int run(const struct context *context, int argc, char **argv)
 {
     static struct verify_observer nobody;

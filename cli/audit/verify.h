@@ -10,11 +10,8 @@ extern const struct option_row verify_options[];
 
 /* Returns the evidence given by --against. The caller may add to it, and verify_run() frees it. */
 struct evidence_list *verify_evidence(void);
-/* Returns the value of --by, or NULL. */
 const char *verify_named_by(void);
-/* Returns the value of --keys, or NULL. */
 const char *verify_keys_file(void);
-/* Whether --no-names was given. */
 bool verify_hides_names(void);
 
 /* Returns the exit code of `verify`, after printing any error. */

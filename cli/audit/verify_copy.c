@@ -109,7 +109,8 @@ static int describe_directory(struct verify_copy *copy)
         struct log_reader reader;
         log_reader_open(&reader, &opened.log);
         const struct log_bounds bounds = log_bounds(&reader);
-        /* The erasure record of a scrub is committed, even if the log's commit marker is behind. */
+        /* A scrub proves that its erasure record is committed, even if the log's commit marker is
+         * still before it. So read at least up to that record. */
         const uint64_t erasure_record = log_scrubbed(&opened.log);
         copy->last = erasure_record > bounds.committed && erasure_record <= bounds.last_index
             ? erasure_record

@@ -13,7 +13,7 @@
 
 struct verify_copy {
     const char *name;      /* HOST:PORT, the directory or the file. */
-    const char *directory; /* This and `backup` are NULL for a running node. */
+    const char *directory; /* A stopped node's data. NULL for a running node, as is `backup`. */
     const char *backup;
     struct backup_paths paths;            /* Set for a backup that is given as several paths. */
     struct backup_chain *chain;           /* verify_copy_describe() sets this for a backup. */

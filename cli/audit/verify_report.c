@@ -74,8 +74,8 @@ static void write_head(const struct verify_report *report, FILE *out)
         time_text_of_s(counts->last_ms / MS_IN_S, TIME_AS_RUSSIAN, last));
 }
 
-/* The times above the digest are evidence, and stay in UTC. A name that would spoil the report as
- * evidence is left out. */
+/* Writes the school names and the local time. The report's other times stay in UTC, because they
+ * are parsed as evidence later. A name that would confuse that parser is left out. */
 static void write_schools(const struct verify_report *report, FILE *out)
 {
     static const struct school_names unnamed;
@@ -310,7 +310,7 @@ bool verify_report_deliver(const struct verify_report *report, bool is_confirmed
     if (!observer->prints_nothing && is_confirmed) {
         status = verify_report_write(report, json, stdout);
     } else if (!observer->prints_nothing && json) {
-        /* Print only the result of each piece of evidence, so that it cannot pass for a report. */
+        /* Evidence differs. Print only its results, so the output is not taken for a report. */
         status = write_json(report, json_object(), stdout);
     }
     if (observer->take != NULL) {

@@ -21,13 +21,13 @@ struct verify_report {
     struct buffer checkpoints; /* The result of verifier_list_checkpoints(). */
     const struct verify_copy *copies;
     size_t copy_count;
-    /* A report of one school sets these two: the tree that each node signed, and the largest. */
+    /* Only for a report of one school: the tree that each node signed, and the largest of them. */
     const struct evidence_list *trees;
     const struct evidence *tree;
     struct against *against;
     const struct school_names *schools;
     const struct comparison_outcome *comparison;
-    struct erased_findings erased; /* The findings of the copy that lacks the most texts. */
+    struct erased_findings erased; /* Counts of erased texts, from the copy that lacks most. */
     uint8_t cluster[UUID_SIZE];
     const char *by; /* Who ran the verification. May be NULL. */
     int64_t now_s;  /* Seconds since 1970 UTC. */
@@ -40,10 +40,11 @@ struct wrong_record {
     uint64_t index;    /* 0 if the wrong record is not known. */
 };
 
-/* Gives the results to a command that runs a verification. `verify` itself leaves it zeroed. */
+/* Callbacks for a command, such as `audit`, that runs a verification. Plain `verify` sets none. */
 struct verify_observer {
     const struct school_names *schools;
-    const char *past; /* The `file` of the observer's evidence. It may cover other schools. */
+    /* The `file` of the caller's saved evidence, which may cover other schools. */
+    const char *past;
     bool prints_nothing;
     /* Gets each report of a valid log, and may take the buffers out of report->against.
      * is_confirmed: the log agrees with all evidence. Only then is the nodes' data compared. */

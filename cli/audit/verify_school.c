@@ -57,7 +57,7 @@ static int take_proof(
     return status == STATUS_OK ? code : no_memory();
 }
 
-/* The tree may grow meanwhile. The last answer has the checkpoint of all leaves. */
+/* Fetches all leaves. The tree may grow between calls, so the last answer's checkpoint counts. */
 static int fetch_leaves(const struct job *job, unsigned endpoint, struct evidence *tree)
 {
     Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
@@ -104,7 +104,8 @@ static int fetch_tree(struct job *job, unsigned endpoint)
 
 /* ---- their entries ---- */
 
-/* Only validating the log shows which parts an erasure record covers. So this trusts the node. */
+/* Counts erased texts. Which of them lack an erasure record is taken from the node on trust,
+ * because only validating the whole log could show that. */
 static void note_erased(void *arg, const Zhurnal__V1__ReplayResponse *response)
 {
     struct erased_findings *found = &((struct job *)arg)->erased;
@@ -154,7 +155,7 @@ static int take_entry(
         : error_set(err, status, "index %" PRIu64 ": %s", record->index, status_text(status));
 }
 
-/* A node may be behind the other nodes, but not behind the tree that it has signed itself. */
+/* Compares a node's entries with each signed tree. It may lag behind others, but not its own. */
 static int compare_with_trees(const struct job *job, unsigned endpoint)
 {
     const char *name = job->trees.pieces[endpoint].file;

@@ -12,7 +12,7 @@ struct verify_school {
     struct cli_session *session;
     uint64_t school;
     const struct evidence_list *evidence; /* Evidence about other schools is skipped. */
-    struct note_keys *keys;               /* See log_keys_open(). */
+    struct note_keys *keys; /* The keys that verify checkpoints. If empty, the node's are taken. */
     const char *by;
     const struct school_names *schools;
     struct verify_observer *observer;

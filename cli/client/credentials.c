@@ -88,7 +88,7 @@ static int choose(const char *directory, char name[NAME_SIZE])
     return EXIT_OK;
 }
 
-/* Whether this is a directory made by setup, with the certificate that the command usually uses. */
+/* Whether --tls names a directory made by setup that has the command's default certificate. */
 static bool has_usual(const struct context *context)
 {
     char path[CLI_PATH_SIZE];

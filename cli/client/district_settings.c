@@ -131,7 +131,7 @@ int district_settings_save(struct district_settings *district)
     if (!has_grown && district->saved_version == signed_settings_version(district->settings)) {
         return EXIT_OK;
     }
-    /* A new lineage alone must not fail a command whose directory cannot be written. */
+    /* Saving may fail without an error if only the cluster's epochs or members have changed. */
     if (signed_settings_save(district->settings, district->path, &err) != STATUS_OK) {
         return has_grown ? say_error(&err) : EXIT_OK;
     }
@@ -177,7 +177,7 @@ void district_settings_fetch(struct cli_session *session, unsigned endpoint, uin
             exchange_with(district.settings, session, endpoint, false, &err) &&
             signed_settings_version(district.settings) != district.saved_version) {
             (void)signed_settings_save(
-                district.settings, district.path, &err); /* The directory may be read-only. */
+                district.settings, district.path, &err); /* May fail in a read-only directory. */
         }
     }
     district_settings_close(&district);
@@ -188,7 +188,7 @@ int district_settings_exchange(struct district_settings *district, struct cli_se
     unsigned count = session->context->endpoint_count;
     size_t has[ENDPOINTS_MAX] = {0};
     int code = district_settings_save(district);
-    /* The second round gives the earlier nodes the items that only a later node had. */
+    /* Visit the nodes twice, so that the first ones get the items that only a later node had. */
     for (unsigned turn = 0; turn < 2 * count; turn++) {
         unsigned i = turn < count ? turn : turn - count;
         if (turn < count ||

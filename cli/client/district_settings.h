@@ -17,7 +17,7 @@
 struct district_settings {
     struct signed_settings *settings;
     struct authority *authority; /* NULL: the directory has no ca.key. */
-    uint64_t epoch;              /* The epoch for struct settings_signer. Only setup sets it. */
+    uint64_t epoch; /* The epoch that new revocations are tied to, or 0. Only setup sets it. */
     /* After the last exchange: which endpoints have all signed items, and how many endpoints do. */
     bool has_all[ENDPOINTS_MAX];
     unsigned reached;
@@ -29,8 +29,8 @@ struct district_settings {
     struct settings_signer signer;
 };
 
-/* Reads ca.pem and `orders`, and ca.key if it is there. must_sign: a directory without ca.key is an
- * error. Call district_settings_close() in every case. */
+/* Reads ca.pem, the signed settings (the file `orders`), and ca.key if it is there. With must_sign,
+ * a missing ca.key is an error. Call district_settings_close() in every case. */
 int district_settings_open(
     struct district_settings *district, const struct context *context, bool must_sign);
 void district_settings_close(struct district_settings *district);
@@ -39,16 +39,16 @@ void district_settings_close(struct district_settings *district);
 const struct settings_signer *district_settings_signer(
     struct district_settings *district, const char *why);
 
-/* Writes the file if the set has grown, but only in a directory that has ca.key or `orders`. */
+/* Saves the signed settings if they have changed, but only where ca.key or `orders` exists. */
 int district_settings_save(struct district_settings *district);
 
 /* Saves, exchanges the signed settings with every endpoint that answers, and saves again. Returns
  * the exit code of saving. An endpoint that fails is no error: see `reached` and `has_all`. */
 int district_settings_exchange(struct district_settings *district, struct cli_session *session);
 
-/* Adds the signed settings of a node, which is in `epoch`, to the session's directory. Read-only
- * commands use this. Either side may belong to a rehearsal, so this sends the node nothing, and
- * takes nothing from an epoch other than the directory's. A failure is ignored. */
+/* Copies the signed settings of a node in `epoch` to the session's directory, for read-only
+ * commands. The node or the directory may belong to a test restore, so this sends the node nothing,
+ * and takes nothing unless both have the same epoch. A failure is ignored. */
 void district_settings_fetch(struct cli_session *session, unsigned endpoint, uint64_t epoch);
 
 #endif

@@ -33,9 +33,9 @@ enum {
 
 struct later_sign {
     enum later_kind kind;
-    /* The school, the node, or the number of the setting. For a backup or a member, its epoch. */
+    /* The id of the school or node, or the setting's number. For a backup or member, its epoch. */
     uint64_t id;
-    uint64_t last_index; /* Set only for a backup or a member. */
+    uint64_t last_index; /* The last index in the log of a backup or a member. Otherwise 0. */
     int64_t time_ms;
     char name[DIRECTORY_PATH_SIZE];
 };
@@ -60,7 +60,7 @@ static bool comes_before(const struct later_sign *a, const struct later_sign *b)
     return is_log ? a->id > b->id : a->time_ms > b->time_ms;
 }
 
-/* Adds a sign. Among the backups or members of one epoch, only the longest log is kept. */
+/* Adds a piece of evidence. Of the backups or members of one epoch, the longest log is kept. */
 static void note(struct later_state *later, struct later_sign sign, const char *name)
 {
     struct later_sign *known = find(later, sign.kind, sign.id);
@@ -106,7 +106,7 @@ static int64_t signed_ms(const struct certificate *certificate)
     return (certificate->not_before_s + CERTIFICATE_EARLY_S) * MS_IN_S;
 }
 
-/* A short-lived node certificate is for a read-only restore. */
+/* Notes a certificate's schools and machine. A short-lived node is only a read-only restore. */
 static void note_certificate(struct later_state *later, const struct signed_setting *item)
 {
     const struct certificate *certificate = &item->certificate;
@@ -127,7 +127,7 @@ static void note_certificate(struct later_state *later, const struct signed_sett
     }
 }
 
-/* The time in a certificate is exact only to a second. */
+/* Whether the certificate is newer than the state. Its time is rounded, so a second is added. */
 static bool is_signed_later(const struct later_state *later, const struct signed_setting *item)
 {
     const bool counts_from_entry =
@@ -136,7 +136,7 @@ static bool is_signed_later(const struct later_state *later, const struct signed
         (counts_from_entry ? later->newest_ms : later->made_ms);
 }
 
-/* Revocations are no evidence: people sign them after a loss, too. */
+/* Revocations are skipped: they are signed after a loss too, so they prove no later entries. */
 void later_state_read_signed_settings(
     struct later_state *later, const struct signed_settings *settings, bool with_settings)
 {
@@ -170,9 +170,9 @@ void later_state_read_signed_settings(
 
 /* ---- other logs ---- */
 
-/* The position in the log decides, because an older log may have a date from clocks that were
- * ahead. The time only shows whether the newest entry is the same: an election or a restore adds a
- * record, but no entry. */
+/* Notes a log that goes beyond the state. Epoch and index decide, because clocks may have been
+ * wrong. The time only shows whether the newest entry is the same one: an election or a restore
+ * adds a record, but no entry. */
 static void note_log(struct later_state *later, struct later_sign log, const char *name)
 {
     const bool is_further = log.id > later->epoch || log.last_index > later->last_index;
@@ -228,7 +228,7 @@ void later_state_search(struct later_state *later, const char *path)
         } else if (at->fts_info == FTS_D && at->fts_level > 0 &&
             (at->fts_level > SEARCH_DEPTH || strcmp(at->fts_name, BACKUP_COPIES_NAME) == 0 ||
                 (at->fts_statp->st_size == 0 && at->fts_statp->st_dev != st.st_dev))) {
-            (void)fts_set(tree, at, FTS_SKIP); /* The last are /proc and /sys. */
+            (void)fts_set(tree, at, FTS_SKIP); /* Size 0 on another device means /proc or /sys. */
         }
     }
     if (files == SEARCH_FILES) {
@@ -272,7 +272,7 @@ void later_state_ask_members(struct later_state *later, const struct context *co
 
 static const struct {
     const char *key;            /* The name of the kind in JSON. */
-    const char *before, *after; /* The words before and after the sign's name. */
+    const char *before, *after; /* The words of a message before and after later_sign.name. */
     const char *several;
 } KINDS[LATER_KINDS] = {
     [LATER_BACKUP] = {"backup", "the backup ", " has", "backups"},
@@ -304,7 +304,7 @@ static void print_sign(const struct later_state *later, const struct later_sign 
     buffer_deinit(&line);
 }
 
-/* A backup of an earlier epoch, or with fewer records, lacks something that this state has. */
+/* Finds a backup to suggest instead. One of an earlier epoch or with fewer records loses data. */
 static const struct later_sign *find_advisable_backup(const struct later_state *later)
 {
     for (size_t i = 0; i < later->count; i++) {

@@ -36,7 +36,6 @@ const Zhurnal__V1__GroupStatus *leader_group(const struct leader_search *cluster
 /* Returns NULL if the node is not a member. */
 const Zhurnal__V1__MemberStatus *leader_member(const struct leader_search *cluster, uint64_t node);
 
-/* Writes the member's name for messages to `out`, and returns `out`. */
 const char *leader_name(
     const struct leader_search *cluster, uint64_t node, char out[MACHINE_NAME_SIZE]);
 

@@ -76,7 +76,8 @@ static void list_names(
     }
 }
 
-/* Two periods for different grades may have the same name. The user must then give the id. */
+/* Finds the id of a name. Two periods for different grades may have the same name, and the user
+ * must then give the id. */
 static int choose(
     const Zhurnal__V1__GetSchoolResponse *school, enum names_of of, const char *typed, uint64_t *id)
 {

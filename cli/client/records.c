@@ -5,7 +5,7 @@
 
 #include <inttypes.h>
 
-/* A field of zhurnal.v1.ReplayResponse, and the largest verdict in memory. */
+/* A field number in zhurnal.v1.ReplayResponse, and the memory limit for decoding a verdict. */
 enum { RESPONSE_VERDICT = 4, VERDICT_ARENA = 16 << 20 };
 enum { TRIES = 10, PAUSE_MS = 100 };
 
@@ -68,8 +68,8 @@ int records_read(struct cli_session *session, unsigned endpoint,
     struct session_stream stream = {.take = on_message, .arg = &reading};
     err->status = STATUS_OK;
     arena_init(&reading.arena, VERDICT_ARENA);
-    /* The connection may have been lost while the caller was busy with another copy. A new one is
-     * made after a pause. */
+    /* Retry after a pause, because the connection may have been lost while the caller was reading
+     * another copy of the log. */
     unsigned tries = 0;
     do {
         uv_sleep(tries > 0 ? PAUSE_MS : 0);

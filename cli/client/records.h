@@ -14,13 +14,12 @@
 struct records_taker {
     int (*take)(
         void *arg, const struct record *record, const struct verdict *said, struct error *err);
-    /* Optional: sees the node's message before `take` gets its record. That record has the kind
-     * "erased" also if the node has only withheld parts. */
+    /* Optional: gets the node's raw message before `take` gets the record. The record's kind is
+     * "erased" also when the node has only withheld texts, so only the message tells them apart. */
     void (*note)(void *arg, const Zhurnal__V1__ReplayResponse *response);
     void *arg;
 };
 
-/* Returns a request for `limit` records of all kinds. */
 Zhurnal__V1__ReplayRequest records_request_all(uint64_t limit);
 
 /* Calls taker for each requested record. Returns an exit code. EXIT_REFUSED with err->status set

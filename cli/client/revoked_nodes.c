@@ -34,9 +34,9 @@ static void check_way_back(const struct context *context, uint64_t epoch)
 {
     struct context of_directory = *context;
     of_directory.endpoint_count = 0;
-    way_back.asked_epoch = epoch; /* The sessions opened below must not ask again. */
+    way_back.asked_epoch = epoch; /* Keeps the sessions below from calling this function again. */
     way_back.is_open = false;
-    way_back.is_explained = true; /* Those sessions must not print the explanation. */
+    way_back.is_explained = true; /* Keeps those sessions from printing the warning. */
     way_back.is_open = options_from_directory(&of_directory) && of_directory.endpoint_count > 0 &&
         session_find_living(context, epoch).epoch == 0 &&
         session_find_living(&of_directory, epoch).epoch == 0;

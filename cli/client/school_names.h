@@ -8,7 +8,7 @@
 
 enum { LOCAL_TIME_SIZE = 56 };
 
-/* A zeroed struct knows no school and no zone. */
+/* The list of schools with their time zone. A zeroed struct is an empty list with no zone. */
 struct school_names {
     struct rpc_answer answer;
     Zhurnal__V1__ListedSchool *const *at; /* Sorted by ascending id. */

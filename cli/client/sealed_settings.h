@@ -7,13 +7,13 @@
 #include "cli/client/district_settings.h"
 #include "proto/channels/mail_setting.h"
 
-/* Wipe the key after use. */
+/* Reads the directory's portal.key. Returns an exit code. Wipe the key after use. */
 int sealed_settings_key(const char *directory, uint8_t key[KEYS_KEY_SIZE]);
 
 /* Checks one e-mail address, or several separated by spaces or commas. Prints what is wrong. */
 bool sealed_settings_is_address(const char *address);
 
-/* Signs the setting `admin`, which triggers a first e-mail. With `again`, even if unchanged. */
+/* Signs the setting `admin`, which triggers a first e-mail. `again`: sign even the same value. */
 int sealed_settings_set_admin(
     const struct settings_signer *signer, const char *directory, const char *address, bool again);
 

@@ -16,7 +16,7 @@
 
 enum { CONNECT_TIMEOUT_MS = 3000 };
 
-/* These flags cover all sessions of this command. */
+/* Whether any session of this command has made a call, and whether any has reached a node. */
 static _Atomic bool has_called, has_met_node;
 
 bool session_take_max_age(void *arg, const char *text)

@@ -9,7 +9,6 @@
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
-/* The value of the option --max-age. */
 struct max_age {
     bool is_set;
     uint64_t ms;
@@ -20,12 +19,12 @@ struct cli_session {
     uv_loop_t loop;
     struct tls_context *tls;
     struct signed_settings
-        *settings; /* Has only the revoked nodes and longer certificates. May be NULL. */
+        *settings; /* Only what a caller needs, such as revoked nodes and renewals. May be NULL. */
     char warning[CREDENTIALS_WARNING_SIZE];      /* Set if the caller's certificate expires soon. */
-    struct rpc_channel *channels[ENDPOINTS_MAX]; /* NULL: not needed so far. */
+    struct rpc_channel *channels[ENDPOINTS_MAX]; /* One per endpoint. NULL until first used. */
     unsigned current;                            /* The endpoint that answered last. */
     unsigned closing;
-    bool expects_silence;   /* Failed calls do not trigger session_advise_on_endpoints(). */
+    bool expects_silence;   /* Failed calls are normal, so give no advice about old addresses. */
     bool slow_links;        /* A node has reported slow links, so all calls get more time. */
     struct max_age max_age; /* Applies to all reads. Set it after session_open(). */
 };
@@ -37,7 +36,7 @@ void session_close(struct cli_session *session);
 /* Whether --tls names a directory that `setup` has made. */
 bool session_is_of_district(const struct context *context);
 
-/* session_find_living() searches for a node of `epoch` (0: any). The endpoints may be gone. */
+/* A node of `epoch` (0: any) that answers. The search expects that endpoints may be down. */
 struct living_node {
     uint64_t epoch; /* 0 if no node answers. */
     char address[ENDPOINT_SIZE];
@@ -48,7 +47,6 @@ struct living_node session_find_living(const struct context *context, uint64_t e
  * directory, it prints that these addresses may be out of date. */
 void session_advise_on_endpoints(const struct context *context);
 
-/* The handler of the option --max-age. `arg` is the struct max_age. */
 bool session_take_max_age(void *arg, const char *text);
 
 /* On failure prints the error and returns NULL. */
@@ -59,7 +57,6 @@ unsigned session_add_endpoint(struct context *context, const char *address);
  * An answer may be NULL. context is that of a session, which then calls them too. */
 void session_add_members(
     struct context *context, const Zhurnal__V1__StatusResponse *const *answers, unsigned count);
-/* Makes the next endpoint the current one. */
 void session_next(struct cli_session *session);
 /* Makes the endpoint with the most entries the current one, for a call that reads the log. Another
  * endpoint may lack an entry that was recorded a moment ago. */
@@ -93,9 +90,9 @@ struct session_stream {
     /* Return false to cancel the call. No further message then comes. */
     bool (*take)(void *arg, const ProtobufCMessage *message, struct bytes encoded);
     void *arg;
-    bool stays_encoded;      /* `take` gets no decoded message. */
+    bool stays_encoded;      /* `take` gets only the encoded bytes, and no decoded message. */
     uint64_t timeout_ms;     /* 0: no deadline. */
-    struct outcome *outcome; /* Set this if the request may be a write. Otherwise NULL. */
+    struct outcome *outcome; /* Tracks whether a write may have been recorded. NULL for a read. */
 
     bool has_begun;    /* A message has come. */
     bool is_cancelled; /* `take` has cancelled the call. */

@@ -64,7 +64,7 @@ void settings_round_close(struct settings_round *round)
     district_settings_close(&round->district);
 }
 
-/* An endpoint that does not answer may be a node that was removed, so this counts the members. */
+/* Counts members, not endpoints: an endpoint that does not answer may be a removed node. */
 unsigned settings_round_count_nodes(const struct settings_round *round)
 {
     size_t count = round->district.reached;
@@ -101,7 +101,7 @@ void settings_round_find_portals(const struct settings_round *round, struct serv
     served_find(served, nodes, round->asked, wall_clock_ms());
 }
 
-/* Pairing names a portal after the node on its machine, if there is one. */
+/* A portal's name ends with the id of the node on its machine, if the machine has a node. */
 uint64_t settings_round_node_of(
     const struct settings_round *round, const struct served_portal *portal)
 {
@@ -114,7 +114,7 @@ uint64_t settings_round_node_of(
     if (signed_settings_certify(round->district.settings, IDENTITY_NODE, dash + 1)) {
         return id;
     }
-    /* A machine that was paired again has a count before the id. */
+    /* If the machine had earlier portals, their count precedes the node's id. Remove it. */
     id = signed_settings_portal_node(id);
     return signed_settings_certify(round->district.settings, IDENTITY_NODE, hex_id(id, text)) ? id
                                                                                               : 0;

@@ -9,7 +9,7 @@
 #include "cli/client/leader.h"
 #include "rpc/cluster/health/served.h"
 
-/* This struct must not move in memory. */
+/* One exchange of signed settings with all members. This struct must not move in memory. */
 struct settings_round {
     struct district_settings district;
     struct context context; /* A copy, to which the addresses of members are added. */
@@ -27,14 +27,13 @@ int settings_round_open(
     struct settings_round *round, const struct context *context, bool must_sign);
 void settings_round_close(struct settings_round *round);
 
-/* After signing: saves, exchanges again, and prints which nodes lack the new items and what to do.
- * Returns EXIT_UNREACHABLE if no node has them, EXIT_REFUSED if a node is too old for them. */
+/* After signing, this saves and sends the new items, and prints which nodes lack them and what to
+ * do. Returns EXIT_UNREACHABLE if no node has them, EXIT_REFUSED if a node is too old for them. */
 int settings_round_spread(struct settings_round *round);
 
 /* Asks all nodes for their status anew, to see what the signed items have changed. */
 void settings_round_ask_again(struct settings_round *round);
 
-/* Returns how many nodes the cluster has, according to the answers. */
 unsigned settings_round_count_nodes(const struct settings_round *round);
 
 /* Returns the group of the first answer that lists this node, or NULL if it is not a member. */

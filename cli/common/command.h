@@ -28,7 +28,7 @@ struct context {
     bool own_endpoints;          /* The endpoints are from the command line, not the environment. */
     const char *ca, *cert, *key; /* NULL: not given. */
     const char *tls, *as;
-    /* The certificate to use without --as, if the directory has ENDPOINTS_FILE. NULL: operator. */
+    /* The default for --as, in a directory that has ENDPOINTS_FILE. NULL means "operator". */
     const char *usual;
     bool json;
     const char *settings; /* The signed settings' file. NULL: the one in the --tls directory. */
@@ -44,7 +44,7 @@ struct command {
     bool has_home;            /* The first operand is a directory that may hold the certificate. */
     int operands_max;         /* The maximum number of arguments that are not options. */
     int wrong_use;            /* The exit code for wrong options. 0: EXIT_WRONG_USE. */
-    const char *usual_caller; /* The value for context.usual. */
+    const char *usual_caller; /* The command's default for --as: see context.usual. */
     /* Runs the command, and returns the exit code. argv holds only the operands. */
     int (*run)(const struct context *context, int argc, char **argv);
 };

@@ -6,8 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* `cert init --cluster` leaves this file in its directory, and `setup` removes it when the machines
- * have handed their keys back. */
+/* Marks the directory of a new CA that the cluster has not accepted yet. `cert init --cluster`
+ * makes this file, and `setup` removes it when the machines have handed their keys back. */
 #define FINGERPRINT_FILE "new-authority"
 
 enum { FINGERPRINT_SIZE = 20, FINGERPRINT_TEXT_SIZE = FINGERPRINT_SIZE / 2 * 5 };

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <time.h>
 
-/* Parses a number of exactly `digits` digits, and moves *text past it. */
 static bool take_number(const char **text, int digits, int *number)
 {
     *number = 0;

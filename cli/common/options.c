@@ -90,7 +90,7 @@ static bool has_certificate(const char *dir, const char *name)
     return access(path, F_OK) == 0;
 }
 
-/* Takes the certificates from dir. The command line overrides dir, and dir the environment. */
+/* Uses `dir` as --tls. An explicit --tls or --cert wins over it, and it wins over ZHURNAL_TLS. */
 static void take_home(struct context *context, const char *dir)
 {
     /* Nothing sets the environment here. NOLINTBEGIN(concurrency-mt-unsafe) */

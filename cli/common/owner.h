@@ -5,7 +5,7 @@
 
 #include "base/status.h"
 
-/* If this process runs as root, it switches permanently to the owner of the directory. */
+/* If this process runs as root, changes its user permanently to the owner of the directory. */
 int owner_become(const char *dir, struct error *err);
 
 #endif

@@ -27,7 +27,8 @@ static void remove_and_end(int number)
     (void)raise(number);
 }
 
-/* The directory may hold all marks of a district. A signal that nohup ignores stays ignored. */
+/* Makes signals remove the directory, because it may hold all marks of a district. A signal that is
+ * ignored, as under nohup, stays ignored. */
 static void remove_at_signals(const char *path)
 {
     static const int numbers[] = {SIGHUP, SIGINT, SIGTERM};

@@ -9,7 +9,6 @@
 /* Makes the directory, or prints why not and returns false. SIGINT, SIGTERM and SIGHUP remove the
  * newest such directory before they end the process. */
 bool scratch_make(char path[CLI_PATH_SIZE]);
-/* Removes the directory with all that is in it. */
 void scratch_remove(const char *path);
 
 #endif

@@ -45,7 +45,6 @@ struct layout {
     size_t columns;
 };
 
-/* Finds the next cell of a row. Returns false at its end. */
 static bool next_cell(const char **at, const char **cell, size_t *size)
 {
     if (*at == NULL) {

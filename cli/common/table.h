@@ -19,7 +19,6 @@ struct cli_table {
 void table_init(struct cli_table *table, const char *head);
 void table_add(struct cli_table *table, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Returns the width of the table in columns of the terminal. */
 size_t table_width(const struct cli_table *table);
 /* Prints the table. Returns STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 int table_write(const struct cli_table *table, FILE *out);

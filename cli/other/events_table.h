@@ -10,7 +10,6 @@
 
 /* Writes a table for a terminal, which shows who may record which event. */
 int events_table_write(FILE *out);
-/* Writes one JSON object on each line. */
 int events_table_write_json(FILE *out);
 /* Writes the exact contents of docs/api/events.md. */
 int events_table_write_markdown(FILE *out);

@@ -30,7 +30,6 @@ static bool find_key(const struct context *context, const char *key, char path[C
         access(path, R_OK) == 0;
 }
 
-/* Makes the backup readable if there is a private key. */
 static int use_key(
     struct backup_chain *chain, const struct context *context, const char *key, struct error *err)
 {
@@ -168,7 +167,7 @@ static int validate_all(struct validating *validating, struct error *err)
     struct backup_pass pass = {.take = validate_records, .arg = validating};
     progress_begin(&pass.progress, "validating", validating->chain->last->head.last_index);
     int status = backup_pass(validating->chain, &pass, err);
-    /* The last backup of the chain may have no records. */
+    /* Check the last digest here, because the last backup of the chain may have no records. */
     return status == STATUS_OK ? check_digest(validating, err) : status;
 }
 
@@ -278,7 +277,7 @@ static void print_others(const struct backup_others *others, bool is_compared)
                           : "Without the private key, a different history may go undetected");
 }
 
-/* The log was found intact. Other backups beside the chain do not affect the exit code. */
+/* Verifies the homework files of an intact backup. Other backups do not affect the exit code. */
 static int verify_files(const struct context *context, const struct backup_chain *chain,
     struct backup_files *files, struct backup_others *others)
 {
@@ -317,7 +316,8 @@ static int verify_chain(const struct context *context, const char *key, struct b
     return code;
 }
 
-/* A directory means its newest backup, but a careless copy may put that one in a subdirectory. */
+/* Warns of a newer backup in a subdirectory. A directory argument means its newest backup, but a
+ * careless copy may have put that backup one level down. */
 static void warn_of_newer(const struct backup_head *head, struct backup_paths paths)
 {
     struct later_state later = {

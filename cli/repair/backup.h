@@ -42,15 +42,15 @@ int backup_make_readable(
 /* Prints why a backup could not be read, and what to do. Returns the exit code. */
 int backup_say_failure(struct backup_chain *chain, const struct error *err);
 
-/* One pass through all records of a backup. */
 struct backup_pass {
     struct progress progress;
     /* Gets the records of each block. If NULL, only the blocks are verified. */
     int (*take)(void *arg, const struct record *records, size_t count, struct error *err);
     void *arg;
     struct backup_files *files; /* For backup_validate(), which fills its list. May be NULL. */
-    uint64_t compare_at; /* For backup_validate(): the first index for backup_find_compare(). */
-    struct backup_others *others; /* Notes another history. If NULL, that is an error. */
+    /* For backup_validate(): the first index at which to compare other backups. */
+    uint64_t compare_at;
+    struct backup_others *others; /* Notes a backup of another history. NULL: that is an error. */
 };
 /* Reads a backup from its first record to its end. With `take`, the backup must be readable. */
 int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct error *err);

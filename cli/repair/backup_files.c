@@ -142,7 +142,8 @@ struct restoring {
     struct progress progress;
 };
 
-/* Returns NULL if the node would remove a copy. A file uploaded again has another generation. */
+/* Finds the file in `named`, whose generation (part of a copy's name) differs if the file was
+ * uploaded again. NULL: the node does not need the file, and would remove its copy. */
 static const struct stored_file *as_named(
     const struct stored_files *named, const struct stored_file *file)
 {

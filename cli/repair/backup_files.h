@@ -19,15 +19,15 @@ struct backup_files {
     size_t counts[COPY_STATES]; /* The number of copies in each state. */
     size_t written;             /* How many copies were made. */
     size_t unwritten;           /* How many good copies the data directory could not take. */
-    /* The files that the log of that directory needs now, sorted. NULL: the same as the backup. */
+    /* The files that the data directory's log needs now, sorted. NULL: the same as the backup. */
     const struct stored_files *named;
     size_t unnamed; /* How many good copies were left out because `named` lacks them. */
 };
 
 /* These three print each missing or damaged file to standard error, up to a limit. */
 
-/* Reads each copy, beside any backup of the chain. If the chain is not readable, validation has
- * listed no files, so the lists stored beside the backups are used. Returns an exit code. */
+/* Verifies the copy of each homework file, beside any backup of the chain. If the chain cannot be
+ * decrypted, the lists stored beside the backups say which files exist. Returns an exit code. */
 int backup_files_verify(struct backup_files *files, const struct backup_chain *chain);
 /* Puts each listed file into the data directory, unless a good copy is there. */
 void backup_files_restore(
@@ -40,13 +40,13 @@ int backup_files_save(struct backup_files *files, const struct backup_chain *cha
 /* Returns whether there is a folder of files beside any backup of the chain. */
 bool backup_files_are_beside(const struct backup_chain *chain);
 
-/* Counts a copy, and prints it if it is missing or damaged. backup_files_save.c calls this. */
+/* Counts one file's copy, and prints it if it is missing or damaged. For backup_files_save.c. */
 void backup_files_count(struct backup_files *files, const struct stored_file *file,
     enum backup_copy_state state, const char *why);
 
 /* Returns how many files are lacking although nobody has deleted them. */
 size_t backup_files_lacking(const struct backup_files *files);
-/* Prints nothing if the backup is known to need no files. */
+/* Prints a summary of the homework files, or nothing if the backup is known to need none. */
 void backup_files_print(const struct backup_files *files);
 /* Returns an object that the caller frees, or NULL if memory runs out. */
 json_t *backup_files_json(const struct backup_files *files);

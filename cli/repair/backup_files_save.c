@@ -22,7 +22,7 @@ struct pulling {
     struct session_stream stream;
 };
 
-/* `take` fails if the node has sent what it should not, or if there is no memory for it. */
+/* Makes one call. `take` returns false for an invalid message, or if memory runs out. */
 static void call(struct pulling *p, const ProtobufCMessage *request,
     bool (*take)(void *arg, const ProtobufCMessage *message, struct bytes encoded))
 {
@@ -163,7 +163,7 @@ static enum backup_copy_state pull_copy(
     return COPY_GOOD;
 }
 
-/* An existing copy is verified by reading it again, as the backup itself is. */
+/* Downloads each file that has no good copy yet. Existing copies are read to verify them. */
 static void pull_copies(struct pulling *p)
 {
     progress_begin(&p->progress, "saving", p->files->list.count);

@@ -76,8 +76,8 @@ static const char *name_in(const char *path)
 
 /* ---- a broken chain ---- */
 
-/* Returns the backup of this epoch that reaches furthest and has a complete chain. Each backup that
- * turns out to be useless is marked as cut, so no broken chain is walked twice. */
+/* Returns the backup of `like`'s epoch that reaches furthest and has a complete chain. Backups of a
+ * broken chain get is_cut set, so that no such chain is walked twice. */
 static const struct backup_link *furthest_whole(
     struct backup_catalogue *catalogue, const struct backup_head *like)
 {
@@ -339,7 +339,7 @@ void backup_find_read_others(const struct backup_chain *chain, struct backup_oth
         }
         const int status = read_other(chain, link, &err);
         others->count++;
-        if (status != STATUS_OK && status != STATUS_NOT_FOUND) { /* Nodes delete old backups. */
+        if (status != STATUS_OK && status != STATUS_NOT_FOUND) { /* A node may have deleted it. */
             others->damaged++;
             say("%s", err.text);
         }
@@ -394,8 +394,8 @@ struct unreadable {
     bool may_be_newer;
 };
 
-/* Only its name can show that an unreadable file is older than the last backup. If that backup has
- * a date in the future, the clock was wrong, and then the name proves nothing. */
+/* Reports the file if it cannot be read, and guesses from the date in its name whether it may be
+ * newer than the last backup. If that backup is dated in the future, names prove nothing. */
 static void say_unreadable(struct unreadable *search, const char *path)
 {
     struct backup backup;
@@ -428,7 +428,7 @@ static bool check_entry(void *arg, const char *name)
     return true;
 }
 
-/* An unreadable file may be a newer backup. The user must not take an old state for the newest. */
+/* Whether an unreadable file may be newer than `last`, which must then not pass for the newest. */
 static bool may_hide_newer(
     struct backup_paths paths, const struct backup_link *last, size_t *unreadable)
 {

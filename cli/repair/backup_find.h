@@ -20,23 +20,24 @@ int backup_find(struct backup_chain *chain, struct backup_paths paths);
 /* Prints the messages that backup_find() omits with is_quiet. */
 void backup_find_say_left_out(const struct backup_chain *chain);
 
-/* Checks that the chain has all records of the other specified backups. Call it with the running
- * digest at each index that *next gives, beginning with 0 and NULL. *next 0: no index is left.
- * STATUS_PRECONDITION: there is more than one history, their ends were printed, and *next is 0. */
+/* Checks that the chain has all records of the other specified backups. First call it with *next 0
+ * and digest NULL, then with the running digest at each index that it puts in *next, until that is
+ * 0. STATUS_PRECONDITION: the backups have several histories, whose ends were printed; *next is
+ * 0. */
 int backup_find_compare(
     const struct backup_chain *chain, uint64_t *next, const uint8_t *digest, struct error *err);
 
 /* The backups that were specified, but are not part of the chain. */
 struct backup_others {
     size_t count;
-    size_t damaged; /* Also counts those whose previous backup is missing. */
+    size_t damaged; /* How many are damaged, or lack the previous backup of their chain. */
     bool has_other_history;
 };
 /* Reads the blocks of the other backups, counts these backups, and prints any damage. */
 void backup_find_read_others(const struct backup_chain *chain, struct backup_others *others);
 
-/* Call this after the error of an unreadable chain was printed. It prints what can be restored
- * without the damaged backup. The chain cannot be read afterwards. */
+/* Prints what can still be restored without the damaged backup. Call it after printing why the
+ * chain is unreadable. The chain cannot be read afterwards. */
 void backup_find_advise(struct backup_chain *chain);
 
 #endif

@@ -70,7 +70,8 @@ static void print_recipient(const struct settings_round *round)
     }
     for (unsigned i = 0; recipient != NULL && i < ENDPOINTS_MAX; i++) {
         const Zhurnal__V1__StatusResponse *status = round->status[i];
-        /* The answer may be older than the new setting, so compare its signed recipient too. */
+        /* Warn if a node encrypts backups for a key that is not the signed one. Its answer may be
+         * older than our new setting, so the signed key in that answer is accepted too. */
         if (status != NULL && status->orders != NULL && status->backup_recipient.len > 0 &&
             !is_key(
                 status->backup_recipient, bytes_of(recipient->recipient, SIGNED_RECIPIENT_SIZE)) &&

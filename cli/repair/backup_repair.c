@@ -132,7 +132,8 @@ static bool list_named(struct stored_files *named)
     return status == STATUS_OK;
 }
 
-/* Only validating the log shows under which generation a copy must be stored. */
+/* Restores missing homework files. It validates the backup's log, because only that gives each
+ * file's generation, which is part of the name of its copy. */
 static int repair_files(const struct context *context, const struct backup_options *options)
 {
     struct backup_chain *chain = &repair.chain;
@@ -187,7 +188,7 @@ static int repair_node(
     const uint64_t damaged = log_find_damaged(&repair.node.log);
     int code = backup_find(&repair.chain, paths);
     if (code != EXIT_OK && damaged == 0 && repair.chain.catalogue.count == 0) {
-        return report(0); /* The log is intact, and no backup could supply files. */
+        return report(0); /* Nothing to do: the log is intact, and there is no backup. */
     }
     code = code == EXIT_OK && damaged > 0 ? repair_log(context, options) : code;
     code = code == EXIT_OK ? report(damaged) : code;

@@ -48,21 +48,21 @@
  * the directory of --tls. They are in its file before it first starts, so it never admits a caller
  * who was revoked after the point that is restored. */
 
-/* Zero this struct before use. */
+/* The signed settings collected for the restored node. Zero this struct before use. */
 struct restored_settings {
-    /* Without ca.pem of this cluster, district.settings trusts the first CA in the backup, and is
-     * NULL until there is one. It then serves only for printing: the node gets every signed item,
-     * and checks the items itself. */
+    /* Without ca.pem of this cluster, district.settings trusts the first CA found in the backup,
+     * and is NULL before that. These settings are then only printed: the node gets every signed
+     * item, and checks the items itself. */
     struct district_settings district;
     bool has_directory;
     struct buffer unchecked; /* The unverified items, as the lines of a file. */
     uint8_t cluster[UUID_SIZE];
     /* These fields describe the directory's CA. */
     uint8_t key_sha256[SHA256_SIZE];
-    bool is_new;               /* The CA waits for its first setup. */
-    bool has_signed;           /* The backup has an item that the CA signed. */
-    bool is_stranger;          /* The CA has no right to this backup yet. Set at the end. */
-    int64_t replaced_ms;       /* When the backup says the CA was replaced. 0: never. */
+    bool is_new;         /* The CA is from `cert init --cluster`, and setup has not used it yet. */
+    bool has_signed;     /* The backup has an item that the CA signed. */
+    bool is_stranger;    /* The backup belongs to another CA. Set after the last record. */
+    int64_t replaced_ms; /* When the backup says the CA was replaced. 0: never. */
     struct later_state *later; /* Gets each setting found in the backup. */
 };
 
@@ -123,7 +123,7 @@ static int keep_unchecked(
     }
     int status = signed_settings_append_text(item, &restored->unchecked);
     if (item->kind == SIGNED_TAKEOVER && !restored->has_directory) {
-        /* The certificate of a new CA is recorded after the statements that it has signed. */
+        /* The CA was replaced. Forget the old one: the new one's certificate follows. */
         district_settings_close(&restored->district);
     }
     if (status == STATUS_OK && restored->district.settings == NULL &&
@@ -138,8 +138,9 @@ static int keep_unchecked(
     return status == STATUS_NO_MEMORY ? error_no_memory(err) : STATUS_OK;
 }
 
-/* The directory cannot verify a successor CA's items. They count if a member recorded them, but
- * only until more items of the directory's CA follow: a stolen member must not replace a CA. */
+/* Adds an item if the directory's CA signed it. Items of a later CA cannot be verified. They count
+ * if a member recorded them, but not if items of the directory's CA follow them: a thief with a
+ * member's key must not be able to replace the CA. */
 static int take_checked(struct restored_settings *restored, const struct signed_setting *item,
     bool by_node, struct error *err)
 {
@@ -173,8 +174,8 @@ static int take_signed_setting(
     return status == STATUS_INVALID || status == STATUS_FULL ? STATUS_OK : status;
 }
 
-/* Call this for every record of the backup, and then call restored_settings_end(). Only the
- * signature counts, so the verdict of the entry is not needed. */
+/* Collects the signed settings in a record. Call it for every record, and then call
+ * restored_settings_end(). Only the signature counts, so the entry's verdict is not needed. */
 static int restored_settings_take(
     struct restored_settings *restored, const struct record *record, struct error *err)
 {
@@ -202,8 +203,8 @@ static int restored_settings_take(
     return status;
 }
 
-/* A restore applies all revocations. A revocation that names its epoch would be ignored if the
- * revoked machine had the id of the restored node. */
+/* Refuses an id for the restored node if that node or its portal was revoked. A revocation that is
+ * tied to an epoch would be ignored if the restored node had the revoked machine's id. */
 static int check_id(const struct signed_settings *settings, uint64_t node, struct error *err)
 {
     char id[HEX_ID_SIZE];
@@ -237,7 +238,7 @@ static int restored_settings_end(
             "new one. If that is lost too, make another by zhurnalctl cert init --cluster",
             time_text(restored->replaced_ms, TIME_AS_DAY, day));
     }
-    /* A successor CA may restore a backup that was made before its takeover. */
+    /* A CA that has replaced another one may restore backups from before that, too. */
     restored->is_stranger = restored->has_directory && !restored->has_signed &&
         signed_settings_takeover(settings) == NULL &&
         (restored->unchecked.size > 0 || restored->is_new);
@@ -248,7 +249,6 @@ static int restored_settings_end(
     return check_id(settings, node, err);
 }
 
-/* Writes the file `orders` of the data directory. */
 static int restored_settings_write(
     const struct restored_settings *restored, const char *data, struct error *err)
 {
@@ -278,7 +278,6 @@ static bool is_listed(
         signed_settings_any_revocation(settings, identity->kind, identity->name) == NULL;
 }
 
-/* Sets `next` to the first name that sorts after `after`. Returns false if there is none. */
 static bool find_next(
     const struct signed_settings *settings, bool revoked, const char *after, char next[CALLER_SIZE])
 {
@@ -399,7 +398,8 @@ static void print_age(const struct backup_head *head)
     (void)fflush(out);
 }
 
-/* Call this before the backup is read, because its records may disprove some of the evidence. */
+/* Collects evidence of data newer than the backup. Call it before the backup is read, because the
+ * backup's records may disprove some of the evidence. */
 static void begin_evidence(const struct backup_head *head)
 {
     restore.later = (struct later_state){.what = "this backup",
@@ -430,8 +430,8 @@ static void disprove_by(const struct record *record)
     }
 }
 
-/* With an --until that the backup reaches, the user intends to lose what follows. If the backup's
- * date is in the future, it does not show which times the backup reaches. */
+/* Whether the user means to lose newer entries: with a read-only restore, or an --until that the
+ * backup reaches. A backup dated in the future does not show which times it reaches. */
 static bool is_loss_meant(const struct backup_head *head)
 {
     const bool ends_before_time =
@@ -645,7 +645,7 @@ static int validate_and_write(const struct backup_head *head, struct error *err)
 
 /* ---- the directory ---- */
 
-/* A killed restore may have left the read-only marker file, so an unwanted one is removed. */
+/* Writes the read-only marker file, or else removes one that a killed restore may have left. */
 static int mark_as_copy(bool is_copy, struct error *err)
 {
     static const char TEXT[] =
@@ -662,8 +662,8 @@ static int mark_as_copy(bool is_copy, struct error *err)
         : error_set(err, STATUS_IO, "cannot remove %s: %s", path, strerrordesc_np(errno));
 }
 
-/* With this file, setup can tell which schools are missing before it starts the node. setup may
- * have a newer district's directory than this command. */
+/* Writes a summary of the restored data. With it, setup can tell which schools are missing before
+ * it starts the node. setup may have a newer copy of the district's directory than we do. */
 static int write_content(struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -728,7 +728,7 @@ static int make_directory(const struct backup_head *head, struct error *err)
     struct file_lock lock;
     const char *data = restore.options->data;
     (void)snprintf(restore.views, sizeof restore.views, "%s/views/%" PRIu32, data, head->group);
-    int status = founding_check(data, "views", err); /* A killed restore may have left views. */
+    int status = founding_check(data, "views", err); /* Allow a killed restore's views. */
     status = status == STATUS_OK ? confirm_loss(head, err) : status;
     if (status == STATUS_OK) {
         status = directory_make(data, err);
@@ -772,7 +772,7 @@ static void warn_of_erasures(const struct backup_head *head)
     }
 }
 
-/* A backup has no configuration file, so this cannot tell which portals send notifications. */
+/* The warning is general: a backup has no portal.conf to show which portals send notifications. */
 static void warn_of_notifications(void)
 {
     const struct signed_settings *settings = restore.settings.district.settings;
@@ -790,7 +790,7 @@ static void warn_of_notifications(void)
         out);
 }
 
-/* A revocation applies to a name, so it cannot revoke only one of two keys with the same id. */
+/* Warns if the id has an old key, which cannot be revoked without revoking the new key too. */
 static void warn_of_used_id(void)
 {
     const struct signed_settings *settings = restore.settings.district.settings;
@@ -870,7 +870,7 @@ static int restore_chain(void)
     status = status == STATUS_OK ? find_end(head, &err) : status;
     status = status == STATUS_OK ? make_directory(head, &err) : status;
     int code = status == STATUS_OK ? report(head) : backup_say_failure(&restore.chain, &err);
-    /* The directory may be an old copy. If saving fails, it gets the items from the node later. */
+    /* Update the --tls directory. A failure is harmless: the node supplies the items later. */
     if (status == STATUS_OK && restore.settings.has_directory) {
         (void)district_settings_save(&restore.settings.district);
     }
@@ -895,7 +895,7 @@ int backup_restore(
         return EXIT_WRONG_USE;
     }
     restore.paths = paths;
-    restore.paths.is_quiet = true; /* The backup's date is printed first. */
+    restore.paths.is_quiet = true; /* Skipped backups are listed later, after the backup's date. */
     int code = backup_find(&restore.chain, restore.paths);
     code = code == EXIT_OK ? restore_chain() : code;
     backup_chain_close(&restore.chain);

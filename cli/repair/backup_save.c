@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* The first block of a backup and the last have no records. */
+/* How many blocks of a backup have no records: the first and the last. */
 enum { EMPTY_BLOCKS = 2 };
 /* The longest header that a node writes. */
 enum { BEGINNING_MAX = 1024 };
@@ -23,14 +23,14 @@ struct saving {
     struct backup_file *file;
     struct backup_chain chain;        /* The chain of --after, later that of the saved file. */
     uint8_t beginning[BEGINNING_MAX]; /* The header of the last backup of --after. */
-    size_t beginning_size;            /* 0: a full backup is wanted. */
+    size_t beginning_size;            /* The size of `beginning`. 0: a full backup is wanted. */
     struct progress progress;
     uint64_t end;     /* How many records were received. */
     unsigned empty;   /* How many blocks had no records. */
     struct error err; /* Why the file could not be written, or why a received block is invalid. */
 };
 
-/* This is printed at once, because a full backup may take hours on a slow network. */
+/* Says at once if the node sends a full backup instead of an increment: it may take hours. */
 static void say_if_full(const struct saving *saving, struct bytes beginning, const char *why)
 {
     struct backup_head head;
@@ -185,7 +185,7 @@ static int install(struct saving *saving)
         : status;
 }
 
-/* Searches for the earlier backups of the chain as a restore of this file would. */
+/* Warns if a restore of the saved file would not find the earlier backups of its chain. */
 static void say_if_apart(const struct backup_chain *saved)
 {
     struct backup_chain found = {0};

@@ -13,7 +13,7 @@ enum { UNTIL_PLACES_MAX = 64 };
 
 struct backup_until {
     int64_t time_ms; /* The time to find. */
-    /* The result: the places where the journal reaches this time. */
+    /* The result: each point in the log at which the entries' times go beyond time_ms. */
     struct {
         uint64_t index;  /* The last record to keep. */
         int64_t time_ms; /* When the last entry up to `index` was recorded. */

@@ -36,7 +36,7 @@ static void find_copies(struct health_copies *copies)
             .status = signed_round.status[i],
             .error = ""};
     }
-    health_check(&health, nodes, count, 0, 0); /* Finds the nodes from before a recovery. */
+    health_check(&health, nodes, count, 0, 0); /* Marks the nodes of an older epoch. */
     health_find_copies(copies, nodes, count);
 }
 
@@ -141,7 +141,7 @@ static int add(const char *name, const char *short_name)
     if (code != EXIT_OK) {
         return code;
     }
-    /* A node that does not answer learns of the certificate when the copy calls. */
+    /* A node that misses this exchange sees the certificate when the backup machine calls it. */
     code = signed_round.is_online ? district_settings_exchange(district, &signed_round.session)
                                   : district_settings_save(district);
     if (code != EXIT_OK) {
@@ -165,7 +165,7 @@ static int add(const char *name, const char *short_name)
 
 /* ---- copy retire ---- */
 
-/* Silence counts as a failure, because the last report of a destroyed machine shows no error. */
+/* An overdue report is a failure too: the last report of a destroyed machine shows no error. */
 static bool has_failed(const struct health_copy *copy)
 {
     return copy->report == NULL || copy->report->failure[0] != '\0' ||

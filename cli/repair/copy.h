@@ -10,7 +10,7 @@
 
 int copy_pull(const struct context *context, const char *home);
 
-/* One run of an off-site copy with one node. */
+/* One run in which an off-site backup machine fetches a backup from one node. */
 struct copy_run {
     /* The caller sets these fields. */
     const char *directory; /* The directory of the backups. */
@@ -21,7 +21,9 @@ struct copy_run {
     void (*report_now)(struct copy_run *run);
     /* The run sets these fields. */
     Zhurnal__V1__CopyReport report; /* Its texts point to `failure` and `left`. */
-    char failure[300], left[300];   /* With the copy's name, each fits a line of `check`. */
+    /* Why the run failed, and a backup that needs the operator. Each is short enough to fit in a
+     * line of `check` together with the off-site copy's name. */
+    char failure[300], left[300];
     bool has_new_link;
 };
 

@@ -1,4 +1,4 @@
-/* zhurnalctl copy pull: finds the members, saves a backup from the best one, and reports to all. */
+/* zhurnalctl copy pull: saves an off-site backup from the best member, and reports to them all. */
 #include "base/directory.h"
 #include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
@@ -20,7 +20,7 @@ static struct {
     struct context context;
     struct cli_session session;
     struct rpc_answer answers[ENDPOINTS_MAX];
-    const node_status *status[ENDPOINTS_MAX]; /* NULL: the node gives no backup. */
+    const node_status *status[ENDPOINTS_MAX]; /* NULL: that node is unusable as a source. */
     unsigned reported;                        /* How many nodes accepted the last report. */
     char directory[DIRECTORY_PATH_SIZE];
     struct signed_settings *settings;
@@ -29,7 +29,7 @@ static struct {
 
 /* ---- the members ---- */
 
-/* The run's session is opened after this, so that it refuses a node that was just revoked. */
+/* Fetches the revocations before the run's session opens, so that it refuses revoked nodes. */
 static int learn_signed_settings(void)
 {
     static struct settings_round round;
@@ -67,7 +67,8 @@ static uint64_t scrubbed_of(const node_status *status)
     return status->erasure != NULL ? status->erasure->log_index : 0;
 }
 
-/* The members scrub one after another, and each switch between them would begin a new chain. */
+/* Whether `a` is the better source of a backup. The node scrubbed furthest is preferred: members
+ * scrub one by one, and each switch between scrubbed and unscrubbed would begin a new chain. */
 static bool is_better(const node_status *a, const node_status *b)
 {
     if ((a->groups[0]->leader != 0) != (b->groups[0]->leader != 0)) {
@@ -78,7 +79,6 @@ static bool is_better(const node_status *a, const node_status *b)
         : a->groups[0]->applied_index > b->groups[0]->applied_index;
 }
 
-/* Chooses the best node that was not tried yet. Returns false if all were tried. */
 static bool choose_node(bool tried[ENDPOINTS_MAX])
 {
     const node_status *best = NULL;
@@ -262,7 +262,7 @@ int copy_pull(const struct context *context, const char *home)
     if (owner_become(home, &err) != STATUS_OK) {
         return say_error(&err);
     }
-    /* The directory itself is locked while signed settings are saved, so lock a file instead. */
+    /* Lock a file against a second run. Saving the signed settings locks the directory itself. */
     char path[DIRECTORY_PATH_SIZE];
     const int lock = directory_join(path, home, COPY_CERTIFICATE) == STATUS_OK
         ? open(path, O_RDONLY | O_CLOEXEC)

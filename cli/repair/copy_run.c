@@ -25,17 +25,17 @@
 
 /* ---- the backups of the directory, sorted into chains ---- */
 
-/* Zero this struct before use. */
+/* The backups of a directory, grouped into chains. Zero this struct before use. */
 struct copy_chains {
     struct backup_catalogue catalogue; /* Newest backup first: by index, never by date. */
-    struct own_chain *at;              /* Newest first. The histories start as unknown. */
+    struct own_chain *at; /* The chains, newest first. Their `history` starts as unknown. */
     size_t count;
     size_t *of_link;            /* For each backup: the position of its chain. */
     char unknown[NAME_MAX + 1]; /* A file that cannot be read as a backup. Empty: none. */
 };
 
-/* Makes the name that a copy gives to a backup. A chain with a backup of another name is never
- * deleted. The id makes the name unique, whatever the clocks do. */
+/* Makes the file name for a fetched backup. A chain with a file named otherwise is never deleted.
+ * The backup's id makes the name unique, even if the clocks are wrong. */
 static void copy_chains_name(const struct backup_head *head, char name[NAME_MAX + 1])
 {
     enum { ID_BYTES = 4 };
@@ -110,7 +110,8 @@ static void add_link(struct copy_chains *chains, size_t place, const struct stat
     chains->of_link[place] = i;
     copy_chains_name(head, name);
     chain->is_ours &= strcmp(strrchr(links[place].path, '/') + 1, name) == 0;
-    /* An older node gives no trusted time. The members had agreed on the newest entry's time. */
+    /* Older nodes give no trusted time. Then use the backup's date or, if that is later, the time
+     * of its newest entry, on which the members had agreed. */
     const int64_t own_ms = head->made_at_ms > head->newest_ms ? head->made_at_ms : head->newest_ms;
     const int64_t made_ms = head->agreed_ms != 0 ? head->agreed_ms : own_ms;
     if (chain->agreed_ms == 0 || made_ms < chain->agreed_ms) {
@@ -126,7 +127,7 @@ static void copy_chains_free(struct copy_chains *chains)
     *chains = (struct copy_chains){0};
 }
 
-/* Reads the directory again into the lists. Erasure records count only in `cluster`'s epoch. */
+/* Lists the backups again. A backup's scrubbed index counts only if it is of `cluster`'s epoch. */
 static int copy_chains_read(struct copy_chains *chains, const char *directory,
     const struct state_identity *cluster, struct error *err)
 {
@@ -169,7 +170,7 @@ static bool copy_chains_is_end(const struct copy_chains *chains, size_t link)
 enum {
     COPY_KEEP = 2,
     COPY_FULL_DAYS = 30,
-    GROWTH_PARTS = 8, /* A full backup may be 1/8 larger than its chain. */
+    GROWTH_PARTS = 8, /* A full backup is assumed to be up to 1/8 larger than the last chain. */
     ASKS_MAX = 4,
     MIB = 1 << 20,
 };
@@ -178,8 +179,8 @@ struct running {
     struct copy_run *run;
     struct state_identity cluster;
     struct copy_chains chains;
-    int64_t agreed_ms;         /* 0: the cluster gave no trusted time. */
-    struct error silence;      /* Why the cluster confirms no history. */
+    int64_t agreed_ms;         /* The cluster's trusted time. 0: it gave none. */
+    struct error silence;      /* Why the cluster did not say whether its log continues a backup. */
     struct own_chain *present; /* The chain of the new backup. */
 };
 
@@ -196,7 +197,8 @@ static const struct backup_link *last_of(const struct running *r, const struct o
     return &r->chains.catalogue.links[chain->last];
 }
 
-/* A key that this CA has signed is not a former key, even if the node's own file names another. */
+/* Whether the backup is encrypted for the key of a replaced CA. A key that the current CA has
+ * signed never counts as such, even if the node's configuration names another key. */
 static bool has_former_key(const struct copy_run *run, const struct backup_head *head)
 {
     const struct bytes key = bytes_of(head->recipient, BACKUP_CIPHER_KEY_SIZE);
@@ -248,7 +250,8 @@ static enum chain_history ask_once(
     return history;
 }
 
-/* Retries, because an election takes only a moment, and the next run is half a day away. */
+/* Asks whether the cluster's log continues this backup. It retries, because an election takes only
+ * a moment, and the next run is half a day away. */
 static enum chain_history ask_history(struct running *r, const struct backup_head *head)
 {
     struct error why;
@@ -266,7 +269,8 @@ static enum chain_history ask_history(struct running *r, const struct backup_hea
     return HISTORY_UNKNOWN;
 }
 
-/* The node has compared each increment with the backup before it, so only the ends are checked. */
+/* Asks whether the cluster's log continues the chain. Only its last backups are checked, because
+ * the node has compared each increment with the backup before it. */
 static void find_history(struct running *r, struct own_chain *chain)
 {
     chain->history = HISTORY_CONTINUED;
@@ -279,7 +283,7 @@ static void find_history(struct running *r, struct own_chain *chain)
 
 /* ---- reading back ---- */
 
-/* Prints any error. The caller closes the chain. */
+/* Opens and verifies the chain that ends with `last`, printing any error. The caller closes it. */
 static bool has_whole_links(struct backup_chain *chain, const struct backup_link *last)
 {
     struct backup_pass pass = {0};
@@ -330,7 +334,8 @@ static int save_files(const struct running *r, const struct backup_chain *chain)
     return code;
 }
 
-/* A run that was killed may have left the last backup without its list of files. */
+/* Whether an incremental backup can follow `last`. If a killed run has left `last` without its list
+ * of files, this fetches the list first. */
 static bool can_follow(const struct running *r, const struct backup_link *last)
 {
     struct backup_chain chain = {0};
@@ -349,7 +354,7 @@ static bool can_follow(const struct running *r, const struct backup_link *last)
     return can;
 }
 
-/* Returns whether a full backup is due and fits. If not, years of increments may still fit. */
+/* Whether a full backup is due and fits on the disk. Increments may still fit if it does not. */
 static bool is_full_due(const struct running *r, const struct own_chain *chain)
 {
     uint64_t bytes = 0;
@@ -372,7 +377,7 @@ static bool is_full_due(const struct running *r, const struct own_chain *chain)
     return false;
 }
 
-/* Returns the newest chain of this epoch whose history the cluster has not left, or NULL. */
+/* Returns the newest chain of this epoch that is not known to differ from the log, or NULL. */
 static struct own_chain *find_newest(struct running *r)
 {
     for (size_t i = 0; i < r->chains.count; i++) {
@@ -397,14 +402,15 @@ static int choose_link(struct running *r, const char **after)
     if (last == NULL) {
         return EXIT_OK;
     }
-    /* Without this refusal, each run would add a full backup with fewer records than the chain. */
+    /* Refuse a lagging node: each run would add a full backup that is shorter than the chain. */
     if (chain->history == HISTORY_UNKNOWN &&
         node->groups[0]->applied_index < last->head.last_index) {
         say("the node has fewer entries than this copy, and no majority confirms it: %s",
             r->silence.text);
         return EXIT_UNREACHABLE;
     }
-    /* Erased texts are about to come back. Report that now, because this run may never finish. */
+    /* This node is less scrubbed than the chain, so its backup brings erased texts back. Report
+     * that now, because this run may never finish. */
     if (node->erasure == NULL || node->erasure->log_index < chain->scrubbed) {
         r->run->report_now(r->run);
     }
@@ -547,7 +553,7 @@ static bool is_kept(const struct running *r, const struct backup_retention *rete
     return r->agreed_ms == 0 || backup_retention_goes(retention, chain) == NULL;
 }
 
-/* The report names only one file, so this most urgent kind is searched for first. */
+/* Reports a chain with entries that the log lacks. Call it first: the report names one file. */
 static void name_lost_entries(const struct running *r, const struct backup_retention *retention)
 {
     for (size_t i = 0; i < r->chains.count; i++) {
@@ -560,7 +566,7 @@ static void name_lost_entries(const struct running *r, const struct backup_reten
     }
 }
 
-/* Fills in the report. This run has emptied its copies of the files that the node had deleted. */
+/* Fills in the report. This run has already emptied its copies of deleted homework files. */
 static void conclude(const struct running *r)
 {
     struct copy_run *run = r->run;
@@ -588,7 +594,7 @@ static void conclude(const struct running *r)
                 run, name, "was saved or renamed by hand: delete its chain when nobody needs it");
         }
     }
-    /* The deletion time of chains that were just deleted is in the past, and is not reported. */
+    /* Report the next deletion time only if it is in the future: past ones were just done. */
     const int64_t goes_ms = backup_retention_next_ms(&retention);
     run->report.goes_ms = goes_ms != INT64_MAX && goes_ms > r->agreed_ms ? goes_ms : 0;
     run->report.clean_index = clean;
@@ -604,7 +610,7 @@ static int save_and_prune(struct running *r)
         return code;
     }
     read_back(r);
-    /* A file that only an earlier backup of the chain needs cannot be downloaded again. */
+    /* Start a new chain: a file that only an earlier backup needs cannot be downloaded again. */
     if (r->present->is_damaged && backup_is_increment(&last_of(r, r->present)->head)) {
         say("files of the last chain are missing or damaged, so check the disk");
         (void)copy_run_fail(r->run, EXIT_REFUSED);

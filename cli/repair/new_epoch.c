@@ -21,7 +21,7 @@ uint64_t new_epoch_number(uint64_t before, int64_t now_ms)
     enum { RANDOM_BITS = MEMBERS_EPOCH_RANDOM_BITS };
     uint64_t some = random_id();
     uint64_t epoch = (uint64_t)now_ms << RANDOM_BITS | some >> (64 - RANDOM_BITS);
-    /* The clock may be wrong, and older versions chose a random number as the epoch. */
+    /* The epoch must grow, even if the clock is wrong or an old release chose it at random. */
     return epoch > before ? epoch : before + 1 + (some >> 32);
 }
 
@@ -55,9 +55,9 @@ struct bytes new_epoch_typed_why_in(struct bytes payload)
 
 /* ---- how much of the log is certain ---- */
 
-/* The log's tail may differ from what the other nodes committed, so the log is certain only up to
- * the commit marker. A node that was still copying the log of an earlier recovery has marked such a
- * tail as committed, and does not know where that tail begins. Then nothing is certain. */
+/* The log is known to match the cluster's only up to its commit marker. Exception: a node that was
+ * still copying the log of an earlier recovery has marked unconfirmed records as committed, and
+ * does not know where they begin. Its membership then has another epoch, and the result is 0. */
 uint64_t new_epoch_certain_of_log(
     const struct record *membership, uint64_t committed, uint64_t node_epoch)
 {
@@ -69,8 +69,8 @@ struct new_epoch_restore new_epoch_restore_until(uint64_t until)
     return (struct new_epoch_restore){.until = until, .certain = until};
 }
 
-/* A recovery may have kept a tail that was never committed in its epoch. If the restore omits the
- * record of that recovery, nothing else in the log shows this, so the certain index is lowered. */
+/* A recovery may have kept records that were never committed in their epoch. If the restore stops
+ * before that recovery's record, nothing else shows this, so restore->certain is lowered. */
 void new_epoch_restore_see(struct new_epoch_restore *restore, const struct record *record)
 {
     if (record->kind != RECORD_MEMBERSHIP || new_epoch_number_in(record) == restore->epoch) {
@@ -83,7 +83,7 @@ void new_epoch_restore_see(struct new_epoch_restore *restore, const struct recor
     }
 }
 
-/* If the epochs differ, the node had not reached its own recovery, so no record is certain. */
+/* Different epochs mean that the node's log had not reached its recovery: no record is certain. */
 uint64_t new_epoch_certain_of_backup(const struct new_epoch_restore *restore, uint64_t node_epoch)
 {
     return restore->epoch == node_epoch ? restore->certain : 0;

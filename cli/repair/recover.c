@@ -35,14 +35,13 @@ static struct {
 
 struct found {
     struct log_bounds bounds;
-    int64_t certain_ms, newest_ms; /* When the last entries were recorded. 0: there is none. */
+    int64_t certain_ms, newest_ms; /* Times of the last committed and last entry. 0: none. */
     char name[MACHINE_NAME_SIZE];
     char others[NODES_SIZE]; /* A list such as "b.example, c.example". */
     unsigned other_voters;
-    uint64_t certain_index; /* See struct new_epoch. */
+    uint64_t certain_index; /* The last index known to match what the cluster had committed. */
 };
 
-/* When the last entry up to this index was recorded. */
 static int64_t time_at(struct log_reader *reader, uint64_t index)
 {
     struct record record;
@@ -108,7 +107,8 @@ static int inspect_data(struct found *found, struct error *err)
     return status == STATUS_OK ? STATUS_OK : log_explain(&recover.node.log, 0, status, err);
 }
 
-/* The recovered cluster ignores a revocation of its member from an epoch that it never had. */
+/* Notes a revocation of this node. One tied to an epoch is skipped: the recovered cluster ignores a
+ * revocation of its member from an epoch that it never had. */
 static bool note_revocation(void *arg, const struct signed_setting *item)
 {
     const struct identity *revoked = &item->certificate.identity;
@@ -117,7 +117,7 @@ static bool note_revocation(void *arg, const struct signed_setting *item)
     return false;
 }
 
-/* The signatures are not checked, because the result is only a warning. directory may be NULL. */
+/* Whether the directory (may be NULL) revokes this node. A warning needs no signature check. */
 static bool is_revoked_in(const char *directory)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -129,7 +129,8 @@ static bool is_revoked_in(const char *directory)
     return is_revoked;
 }
 
-/* Calls with this node's certificate, because the district's directory is seldom on a server. */
+/* Asks the other members whether they have newer data. It may use this node's certificate, because
+ * the district's directory is seldom on a server. */
 static void ask_others(const struct context *context, const struct found *found)
 {
     char beside[DIRECTORY_PATH_SIZE];
@@ -141,7 +142,7 @@ static void ask_others(const struct context *context, const struct found *found)
         .newest_ms = found->newest_ms};
     memcpy(recover.later.cluster, own->cluster, UUID_SIZE);
     bool can_call = context->tls != NULL || context->cert != NULL;
-    /* join --dir puts the configuration beside the data. */
+    /* Look for zhurnald.conf beside the data first, where `join --dir` puts it. */
     if (!can_call && directory_join(beside, recover.data, "../zhurnald.conf") == STATUS_OK) {
         can_call = own_node_read_if_of(others, beside, recover.data) ||
             own_node_read_if_of(others, OWN_NODE_CONFIG, recover.data);
@@ -153,7 +154,7 @@ static void ask_others(const struct context *context, const struct found *found)
 
 /* ---- the question ---- */
 
-/* A node that was off when it was replaced does not know that it is revoked. */
+/* Warns even without a known revocation: a node that was replaced while off has not seen it. */
 static void warn_of_revocation(const struct context *context, const struct found *found)
 {
     const bool is_revoked = is_revoked_in(recover.data) || is_revoked_in(context->tls);
@@ -228,7 +229,7 @@ static bool is_confirmed(void)
 
 /* ---- the command ---- */
 
-/* A node that had lost its terms and votes may have an older term than its log. */
+/* The new term exceeds the log's too, because a node may have lost its stored term and vote. */
 static struct new_epoch plan(const struct found *found)
 {
     const struct state *state = &recover.node.state;
@@ -242,9 +243,9 @@ static struct new_epoch plan(const struct found *found)
         .why = recover.why != NULL ? recover.why : NEW_EPOCH_WHY_RECOVERED};
 }
 
-/* `state` is written first. If this is interrupted, the node has a new epoch and no majority: it
- * can only be recovered again. In the opposite order it would lead alone in the old epoch. The
- * uncertainty is cleared last, so that a node without other voters does not start midway either. */
+/* Starts the new epoch. The file `state` is written before the log: after an interruption the node
+ * then has no majority, and must be recovered again. In the opposite order it would lead alone in
+ * the old epoch. is_uncertain is cleared last, so that a sole voter cannot start midway either. */
 static int go_alone(const struct new_epoch *alone, struct error *err)
 {
     struct state *state = &recover.node.state;

@@ -30,13 +30,13 @@ static struct {
 /* The result of the last poll of the nodes. */
 struct scene {
     struct context context;
-    bool answers; /* This machine's node answers. If not, only `why` is new. */
+    bool answers; /* This machine's node answers. If not, a poll updates only `why`. */
     uint64_t node, erasure_record, scrubbed;
     char name[MACHINE_NAME_SIZE];
     int64_t uptime_ms;
     bool is_night;
     struct error failure; /* Why the node's last scrub failed. */
-    struct error why;     /* The result of scrub_turn_check(). */
+    struct error why;     /* Why the node may not be restarted now, from scrub_turn_check(). */
     int64_t next_turn_ms;
 };
 
@@ -56,7 +56,7 @@ static void note(struct scene *scene, const struct scrub_view *view)
     scene->next_turn_ms = scrub_turn_next(view, turn_ms, view->ended_ms);
 }
 
-/* Returns EXIT_OK, or an exit code after printing any error. */
+/* Asks all nodes for their status, and fills `scene`. Prints any error; returns an exit code. */
 static int poll_nodes(struct scene *scene)
 {
     static struct survey survey;
@@ -83,7 +83,8 @@ static int poll_nodes(struct scene *scene)
     return EXIT_OK;
 }
 
-/* The timer runs this every hour. A scrub that fails must cause only one restart in a night. */
+/* Whether a due scrub must wait for the night. A timer runs this command every hour, so after a
+ * failed scrub it waits too: the node must be restarted only once in a night. */
 static bool waits_for_night(const struct scene *scene)
 {
     return given.at_night && scene->erasure_record > scene->scrubbed &&
@@ -147,7 +148,8 @@ static bool run_restart(void)
     return has_run && WIFEXITED(result) && WEXITSTATUS(result) == 0;
 }
 
-/* The restart command may return before the node has even stopped, so this checks the uptime. */
+/* Waits until the node is back and scrubbed. The restart command may return before the node has
+ * even stopped, so a reported failure counts only if the uptime shows a restart. */
 static int await_return(struct scene *scene, int64_t restarted_ms)
 {
     const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
@@ -184,7 +186,7 @@ static int restart(struct scene *scene)
 static void show(const struct scene *scene, bool is_restarted)
 {
     if (scene->context.json) {
-        /* Programs expect a decimal "node", although other commands print it in hexadecimal. */
+        /* "node" stays decimal for existing scripts. Other commands print it in hexadecimal. */
         (void)json_out_print(json_pack("{so so so sb so}", "node", json_out_decimal(scene->node),
             "actIndex", json_out_decimal(scene->erasure_record), "logIndex",
             json_out_decimal(scene->scrubbed), "restarted", is_restarted, "nodeHex",

@@ -3,8 +3,8 @@
 #include "base/numbers.h"
 #include "rpc/cluster/health/machine_name.h"
 
-/* A decision falls within a third of a turn, and clocks differ by at most a sixth. So half a turn
- * is left for the node to stop before the next member polls it. */
+/* A member decides to restart in the first 1/3 of its time slot (turn), and clocks may differ by
+ * 1/6 of a slot. That leaves half a slot for its node to stop before the next member polls it. */
 enum { DECISION_PARTS = 3, CLOCK_PARTS = 6 };
 
 static const Zhurnal__V1__GroupStatus *own_group(const struct scrub_view *view)
@@ -18,7 +18,7 @@ uint64_t scrub_turn_erasure_record(const struct scrub_view *view)
     for (unsigned i = 0; i < view->count; i++) {
         const Zhurnal__V1__StatusResponse *status = view->nodes[i].status;
         if (status != NULL && status->erasure != NULL && !view->nodes[i].is_old) {
-            /* A just started node reports its scrubbed index before it finds erasure records. */
+            /* Use the scrubbed index too: a just started node has not found erasure records yet. */
             erasure_record = max_u64(erasure_record, status->erasure->act_index);
             erasure_record = max_u64(erasure_record, status->erasure->log_index);
         }
@@ -87,7 +87,7 @@ static const char *trouble_of(
         return "is catching up";
     }
     if (group->membership_index != own_group(view)->membership_index) {
-        return "has a different list of members"; /* That node would compute other turns. */
+        return "has a different list of members"; /* It would compute other restart times. */
     }
     if (view->count > 1 &&
         (status->machine_clock_ms < view->began_ms - turn_ms / CLOCK_PARTS ||

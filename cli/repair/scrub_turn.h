@@ -13,7 +13,7 @@
 /* One round of answers to Status. */
 struct scrub_view {
     const struct health_node
-        *nodes; /* [0] is this machine's node. It has answered, with a group. */
+        *nodes; /* [0] is this machine's node. Its status is there, and has a Raft group. */
     unsigned count;
     const struct health *health;
     int64_t began_ms, ended_ms; /* By the clock of this machine, since 1970 UTC. */

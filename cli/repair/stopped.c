@@ -45,7 +45,7 @@ bool stopped_uncertain(const struct stopped *stopped)
     return stopped->state.is_uncertain || log_is_uncertain(&stopped->log);
 }
 
-/* Removes the stamp of the views, so that the next start drops them (storage/views.h). */
+/* Removes the views' file `stamp`, so that the next start rebuilds them (storage/views.h). */
 static int drop_views(const char *data, uint32_t group)
 {
     char name[sizeof "views/4294967295/stamp"];

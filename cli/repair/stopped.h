@@ -20,8 +20,8 @@ int stopped_open(struct stopped *stopped, const char *data, struct error *err);
 
 /* Returns true if the log may have lost its end, according to the log itself or to the state. */
 bool stopped_uncertain(const struct stopped *stopped);
-/* Makes a log with an uncertain end ready for writes. It remains marked so until
- * state_end_uncertainty(). The views are dropped: they may have applied entries that were lost. */
+/* Makes a log that may have lost its last records writable. It stays marked as uncertain until
+ * state_end_uncertainty(). The views are dropped: they may have applied lost entries. */
 int stopped_accept_end(struct stopped *stopped, const char *data, struct error *err);
 
 void stopped_close(struct stopped *stopped);

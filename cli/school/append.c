@@ -166,7 +166,7 @@ static void append_report_refusal(struct append_report *report, const struct app
     if (verdict != NULL && verdict->event != 0 && verdict->kind == 0) {
         say("entry %" PRIu64 " is refused by rule %u, event %u: %s", item->number, verdict->rule,
             verdict->event, sentence);
-    } else if (verdict != NULL) { /* The sentence names the event, if there is one. */
+    } else if (verdict != NULL) { /* The node's message already names the event, if there is one. */
         say("entry %" PRIu64 " is refused by rule %u: %s", item->number, verdict->rule, sentence);
     } else {
         say("entry %" PRIu64 ": %s (%s)", item->number, sentence, grpc_code_name((int)code));
@@ -276,7 +276,7 @@ struct flight {
     uv_timer_t timer; /* The pause between two attempts. */
     bool busy;
     bool repeated; /* The request was sent more than once. */
-    /* An attempt had an unknown outcome. Only a verdict can settle it. A later error cannot. */
+    /* Set after an attempt with unknown outcome. Only a verdict settles that, not a later error. */
     bool may_be_recorded;
 };
 
@@ -285,18 +285,18 @@ struct append {
     struct append_source source;
     struct append_report report;
     struct flight *flights;
-    uint64_t in_flight; /* How many entries may be in flight. */
-    uint64_t busy;      /* How many are in flight. */
-    /* How many of these were sent again. New entries may refer to them, and so wait for them. */
+    uint64_t in_flight; /* The most entries that may await an answer at once. */
+    uint64_t busy;      /* How many entries await an answer now. */
+    /* How many unanswered entries were resent. New entries may refer to them, so new ones wait. */
     uint64_t repeated;
     uint64_t retry_s;
     uint64_t rate; /* Entries per second. 0: no limit. */
     uint64_t taken, begun_us;
     uv_timer_t pacer;
-    const char *acknowledged; /* The path of a file, or NULL. */
+    const char *acknowledged; /* The file of --acknowledged, or NULL. */
     bool exhausted;           /* No more entries are taken from the source. */
     bool filling;
-    int stopped; /* The exit code if the run ended before its source did. */
+    int stopped; /* The exit code, if the command stopped before the end of its input. */
 };
 
 /* Set by Ctrl-C. The signal handler touches nothing else. */
@@ -308,7 +308,6 @@ static void send_again(uv_timer_t *timer);
 
 /* ---- one request ---- */
 
-/* Returns the entry that has been in flight for longest, or NULL if there is none. */
 static struct flight *first_of(struct append *append)
 {
     struct flight *first = NULL;
@@ -393,7 +392,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     keep_failure(flight, result);
     bool untrusted = session_is_untrusted(&append->session);
     bool again = !untrusted && has_time(flight);
-    if (untrusted) { /* The next entries would fail in the same way. */
+    if (untrusted) { /* Certificates were refused, so later entries would fail too. */
         append->exhausted = true;
         append->stopped = EXIT_UNREACHABLE;
     }

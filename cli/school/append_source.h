@@ -8,14 +8,13 @@
 #include "proto/codec/json.h"
 
 struct append_source {
-    struct json_source json; /* json.file is the source in both forms. */
+    struct json_source json; /* json.file is the input, for JSON and for protobuf alike. */
     const char *name;
     bool delimited;
-    bool check_only; /* Set this flag in every request. */
+    bool check_only; /* If true, every request gets its check_only field set. */
     uint64_t count;
 };
 
-/* One encoded request. */
 struct append_item {
     uint8_t *request; /* The caller frees it. */
     size_t size;

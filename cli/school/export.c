@@ -104,7 +104,7 @@ static int take_registration(const Zhurnal__V1__Fact *fact, struct error *err)
     return status;
 }
 
-/* An auditor of some schools may not read school 0, but GetSchool quotes the registration. */
+/* Gets the school's registration by GetSchool, for an auditor who may not read school 0. */
 static int ask_registration(struct error *err)
 {
     Zhurnal__V1__GetSchoolRequest request = ZHURNAL__V1__GET_SCHOOL_REQUEST__INIT;
@@ -126,7 +126,7 @@ static int ask_registration(struct error *err)
     return code;
 }
 
-/* Also reads school 0, which has the registration of the school. */
+/* Reads the school's entries, and its registration from the cluster's own entries (school 0). */
 static int read_school(struct error *err)
 {
     uint64_t schools[] = {export.school, 0};

@@ -28,7 +28,7 @@ static Zhurnal__V1__Actor *actor(void)
     return asked.actor.person != 0 ? &asked.actor : NULL;
 }
 
-/* If taker is NULL, the answer is printed as it is. */
+/* Makes one call in a session of its own. If taker is NULL, the answer is printed as it is. */
 static int call(const struct context *context, const ProtobufCMessage *request,
     const struct method_taker *taker)
 {

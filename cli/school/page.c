@@ -16,7 +16,7 @@ struct page {
     struct cli_session session;
     Zhurnal__V1__GetPageRequest request;
     Zhurnal__V1__Actor actor;
-    unsigned parts;         /* The number of answers so far. */
+    unsigned parts;         /* How many answers of GetPage have come so far. */
     const char *class_name; /* The class whose pages are listed. NULL: one page is shown. */
 };
 

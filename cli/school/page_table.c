@@ -14,7 +14,6 @@ enum { HEAD_HANG = 2, LESSON_HANG = 11 };
 
 static const char PUPIL[] = "Ученик";
 
-/* A text buffer of limited size. Text that does not fit is left out. */
 struct line {
     char *text;
     size_t size, used;

@@ -8,7 +8,8 @@
 
 #include <stdio.h>
 
-/* Only a word or cell wider than `width` exceeds it. STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
+/* Writes the page. A line exceeds `width` only if one word or cell does. Returns STATUS_OK,
+ * STATUS_NO_MEMORY or STATUS_IO. */
 int page_table_write(const Zhurnal__V1__GetPageResponse *page, size_t width, FILE *out);
 
 #endif

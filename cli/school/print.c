@@ -65,7 +65,7 @@ static int run_browser(const char *directory, const char *path)
     static char plain[] = "--no-pdf-header-footer";
     static char offline[] = "--disable-background-networking";
     static char no_gpu[] = "--disable-gpu";
-    static char no_sandbox[] = "--no-sandbox"; /* Chromium has no sandbox for root. */
+    static char no_sandbox[] = "--no-sandbox"; /* Chromium cannot use its sandbox as root. */
     char profile[ARGUMENT_SIZE];
     char output[ARGUMENT_SIZE];
     char document[ARGUMENT_SIZE];

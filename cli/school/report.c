@@ -279,7 +279,7 @@ static int run_report(struct cli_session *session, int argc, char **argv)
     return code;
 }
 
-/* The export about a person is a call of its own, because it can be longer than any report. */
+/* Exports a person's data. That has its own call, because it can be longer than any report. */
 static int run_person(struct cli_session *session, int argc, char **argv)
 {
     Zhurnal__V1__ExportPersonRequest request = ZHURNAL__V1__EXPORT_PERSON_REQUEST__INIT;

@@ -76,8 +76,8 @@ static bool copy_keys(json_t **keys, char *const *texts, size_t count)
     return ok;
 }
 
-/* Column names become keys only if all columns have one. Where the headings are data, programs
- * iterate over all keys, and would mistake a name for a subject. */
+/* Saves the JSON keys. The English column names are used only if all columns have one. Where
+ * headings are data, such as subjects, programs would mistake an English name for a subject. */
 static bool copy_columns(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part)
 {
     const size_t count = part->n_column_names;

@@ -18,8 +18,8 @@ enum report_format { REPORT_TABLE, REPORT_JSON, REPORT_CSV, REPORT_XLSX };
 struct report_writer {
     enum report_format format;
     FILE *out;
-    /* The first message has the names of the columns. */
-    struct json_t *columns, *former, *names; /* The keys of the JSON objects. */
+    /* JSON keys from the first message: the headings, those of release 0.1.0, English names. */
+    struct json_t *columns, *former, *names;
     bool has_begun;
     struct cli_table table;
     struct report_book book;

@@ -16,7 +16,9 @@ static const char *const NEWS[] = {
 
 /* The levels that the software of the members knows. */
 struct known {
-    uint32_t by_all, by_one; /* Only the members that answer are counted. */
+    /* The highest level that all members know, and that any member knows. Only the members that
+     * answer are counted. */
+    uint32_t by_all, by_one;
     bool all_answer;
 };
 
@@ -75,7 +77,7 @@ static void say_plan(uint32_t level, uint32_t to, bool raise, FILE *out)
         to);
 }
 
-/* Each step is an entry of its own, and is in force from that entry on. */
+/* Records the entry that raises the feature level. The new level applies from that entry on. */
 static int raise_to(struct cli_session *session, uint32_t level)
 {
     struct rpc_answer answer;
@@ -123,7 +125,7 @@ static int show_or_raise(struct leader_search *cluster, bool raise)
     while (raise && code == EXIT_OK && level < known.by_all) {
         code = raise_to(&cluster->session, ++level);
     }
-    /* A member that does not answer may be the only one that was upgraded. */
+    /* Also fail if a member is silent: it may be the only one that was upgraded. */
     if (raise && code == EXIT_OK && (level < known.by_one || (are_old && !known.all_answer))) {
         say("the level stays at %" PRIu32
             " until all members run the new version: then raise it again",

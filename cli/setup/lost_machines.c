@@ -34,7 +34,8 @@ static unsigned find_members(
     return count;
 }
 
-/* Prefers the machine with the member's address, because no other could get that address later. */
+/* Picks the new machine that replaces a lost member. One with the member's address is preferred,
+ * because no other machine could get that address later. */
 static bool choose_successor(struct lost_machines *lost, const Zhurnal__V1__MemberStatus *member)
 {
     const struct former_search *search = &lost->search;
@@ -62,8 +63,8 @@ static bool choose_successor(struct lost_machines *lost, const Zhurnal__V1__Memb
     return chosen < search->count;
 }
 
-/* Naming a former member is right after a recovery or a restore, and in a repeated command.
- * Otherwise it is a mistake, and the new machine would be added beside the lost one. */
+/* Whether --lost may name a former member: after a recovery or a restore, or in a repeated command.
+ * Otherwise that is a mistake, and the new machine would be added beside the lost one. */
 static bool may_be_gone(const struct former_search *search)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
@@ -207,7 +208,7 @@ int lost_machines_check_successors(const struct lost_machines *lost)
 
 /* ---- ending them ---- */
 
-/* An older node does not understand revocations with an epoch, so it gets one for all epochs. */
+/* An older node cannot read a revocation tied to an epoch, so it gets one valid in all epochs. */
 int lost_machines_name_epoch(
     struct district_directory *district, const Zhurnal__Pairing__V1__Offer *restored)
 {
@@ -283,7 +284,6 @@ int lost_machines_revoke(struct lost_machines *lost)
 
 /* ---- advice ---- */
 
-/* Appends a word, with quotes if a shell needs them. */
 static void add_word(struct buffer *line, const char *word)
 {
     static const char PLAIN[] =
@@ -296,7 +296,7 @@ static void add_word(struct buffer *line, const char *word)
     text_buffer_add(line, "%s", quote);
 }
 
-/* `cert revoke node` would miss a portal that was paired before the node of its machine. */
+/* Suggests `setup --lost`, as `cert revoke node` misses a portal paired before the node was. */
 static void print_revoking(const struct context *context, const char *machine)
 {
     struct buffer line = {0};
@@ -311,7 +311,7 @@ static void print_revoking(const struct context *context, const char *machine)
     buffer_deinit(&line);
 }
 
-/* The leader lists the former members of which `check` warns. */
+/* Prints how to revoke each former member that the leader lists, and of which `check` warns. */
 static void advise_on_former(const struct former_search *search)
 {
     const struct district_directory *district = search->district;
@@ -327,7 +327,7 @@ static void advise_on_former(const struct former_search *search)
                 "rehearsal, revoke it and its portal:",
                 former_member_name(search, node, name),
                 former_member_address(search, node, address));
-            /* Print the id if two machines have had this host, because the host would mean both. */
+            /* Use the id if two machines have had this host, because the host would name both. */
             const bool is_host = member_is_at(address, name);
             print_revoking(&district->context, is_host ? name : principal->name);
         }

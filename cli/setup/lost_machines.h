@@ -1,5 +1,5 @@
 /* How setup handles machines that are permanently lost. It revokes only those that --lost names: in
- * a rehearsal of a restore, the others are the district's real, running machines.
+ * a test of a restore, the others are the district's real, running machines.
  *
  * Functions return an exit code, and have printed any error. Threads: one. */
 #ifndef CLI_SETUP_LOST_MACHINES_H
@@ -13,18 +13,19 @@ struct lost_machines {
 
     /* lost_machines_plan() sets the fields below. */
     uint64_t replaces[NEWCOMERS_MAX]; /* The member that each machine replaces. 0: none. */
-    const char *vacant; /* The address of a lost member with no empty machine for it, or NULL. */
+    const char *vacant; /* The address of a lost member that no new machine can replace, or NULL. */
     struct former_members former;
 };
 
 /* Finds the machines of the list, and refuses a name that matches none. It changes nothing. Without
  * a connection it uses only the directory, so call it again when there is one. */
 int lost_machines_plan(struct lost_machines *lost);
-/* Refuses if a member gets no successor. Call it right after the guard, which reports clones. */
+/* Refuses if a lost member gets no replacement. Call it right after slip_guard_pairing(), which
+ * reports clones. */
 int lost_machines_check_successors(const struct lost_machines *lost);
 
-/* Makes setup's further revocations name the epoch, unless it is the first one. `restored` is the
- * offer of a machine whose node does not answer yet. If NULL, the cluster gives the epoch. */
+/* Ties setup's later revocations to the current epoch, unless it is the first. The epoch comes from
+ * `restored`, sent by a machine whose node does not answer yet, or if NULL from the cluster. */
 int lost_machines_name_epoch(
     struct district_directory *district, const Zhurnal__Pairing__V1__Offer *restored);
 

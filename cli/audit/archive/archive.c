@@ -87,7 +87,7 @@ static int print_json(const struct archive_findings *found, const struct tables_
     return json_out_print(object);
 }
 
-/* `tables` is NULL for an archive that was just made. */
+/* Prints the result of checking an archive. `tables` is NULL if the archive was just made. */
 static int print_findings(const struct context *context, const struct archive_findings *found,
     const struct tables_check *tables)
 {
@@ -127,7 +127,7 @@ static int verify_files(
     return code;
 }
 
-/* Uses only the keys of --keys, because in 25 years log.pub may belong to another cluster. */
+/* Trusts only --keys, not log.pub of --tls: in 25 years that may belong to another cluster. */
 static int verify(const struct context *context, const char *directory)
 {
     uint8_t fingerprint[SHA256_SIZE];

@@ -50,7 +50,7 @@ int archive_directory_check_free(const char *path, struct error *err)
         free(names[i]);
     }
     free((void *)names);
-    /* Neither the working directory nor a mounted disk can be replaced. */
+    /* Accept an empty directory, unless rename() cannot replace it: a mount point, or ".". */
     return count == 0 && own.st_dev == above.st_dev && own.st_ino != above.st_ino
         ? STATUS_OK
         : error_set(err, STATUS_EXISTS, "%s is there already: name a new directory", path);

@@ -93,7 +93,7 @@ static int add_entries(
 {
     struct archive_entry entry;
     struct arena arena;
-    uint64_t last = 1; /* Index 1 is used for the school's registration. */
+    uint64_t last = 1; /* The previous entry's index. 1 is taken by the school's registration. */
     int status = STATUS_OK;
     arena_init(&arena, SIZE_MAX);
     while (status == STATUS_OK && archive_entry_take(&rest, &entry)) {
@@ -192,7 +192,7 @@ static int redraw_with(struct extract *extract, struct archive_files files,
     if (status == STATUS_OK) {
         status = add_entries(extract, entries_of(files), school, &drawn.index, err);
     }
-    /* Reads depend on the level, and the school may have recorded nothing since it was raised. */
+    /* The tables depend on the feature level, which may have risen after the last entry. */
     if (drawn.format != ARCHIVE_FORMAT_FIRST && extract->level < archive_drawn_level(&drawn)) {
         extract->journal.now.level = archive_drawn_level(&drawn);
     }

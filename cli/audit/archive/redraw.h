@@ -5,11 +5,12 @@
 
 #include "documents/archive/year_archive.h"
 
-/* Returns the highest feature level that an entry of the archive is stamped with. */
+/* Returns the highest feature level that is recorded in any entry of the archive. */
 uint32_t redraw_entries_level(struct archive_files files);
 
-/* `found` is the result of a successful archive_check(). All entries are used, whatever index is in
- * `drawn`. A drawn.day of 0 means the day of drawn.made_ms. Always free *made. */
+/* Rebuilds the archive into *made, which the caller always frees. `found` is from a successful
+ * archive_check(). drawn.index is ignored: all entries are used. A drawn.day of 0 means the day of
+ * drawn.made_ms. */
 int redraw_archive(struct archive_files files, const struct archive_findings *found,
     struct archive_drawn drawn, struct year_archive **made, struct error *err);
 

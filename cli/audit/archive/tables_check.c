@@ -50,7 +50,7 @@ static json_t *text_or_sign(const char *text)
     return string != NULL ? string : json_string("(no UTF-8)");
 }
 
-/* Sets the outcome separately, because adding to the list can fail for lack of memory. */
+/* Lists a difference. The outcome is set apart from the list, which may run out of memory. */
 static void note_difference(void *arg, const struct archive_difference *d)
 {
     struct tables_check *check = arg;
@@ -73,7 +73,8 @@ static int read_drawn(
             "it says that a later release has made its tables. Verify it with that release. If "
             "there is none, it is forged");
     }
-    /* From this level on nodes answer every read as of one index, and programs write `drawn`. */
+    /* Entries of this feature level exist only where the nodes know that level. From that level on,
+     * nodes answer every read as of one index, and archives have the file `drawn`. */
     return drawn->nodes_level < LEVEL_OF_SECOND_YEAR && level >= LEVEL_OF_SECOND_YEAR
         ? error_set(err, STATUS_CORRUPT,
               "the file " ARCHIVE_DRAWN " was changed: it names a node that is too old for these "
@@ -81,7 +82,8 @@ static int read_drawn(
         : STATUS_OK;
 }
 
-/* Allows one more day for the time zone. A date that is too early hides later absences. */
+/* Whether the archive is dated before its last entry, which would hide later absences. One more day
+ * is allowed for the time zone. */
 static bool is_dated_early(const struct archive_drawn *drawn, int64_t last_ms)
 {
     const int64_t day_ms = civil_day_number(drawn->day) * (int64_t)MS_IN_DAY;
@@ -117,7 +119,8 @@ static bool has_tables(struct archive_files files)
     return false;
 }
 
-/* Every release writes tables. A release that can read these entries writes `drawn` too. */
+/* Checks an archive without the file `drawn`. That is normal only for an old release, which could
+ * not read entries of LEVEL_OF_SECOND_YEAR. Missing tables are never normal. */
 static void check_unlabelled(struct archive_files files, uint32_t level, struct tables_check *check)
 {
     struct archive_difference missing = {
@@ -268,7 +271,7 @@ void tables_check_print(const struct tables_check *check)
         const char *name = year_archive_school_name(check->truth);
         const struct bytes first = check->drawn.name;
         text_write(name, strlen(name), stdout);
-        if (!bytes_equal(first, bytes_of_text(name))) { /* No entry proves the registered name. */
+        if (!bytes_equal(first, bytes_of_text(name))) { /* Shown, because no entry proves it. */
             printf("», registered as «");
             text_write((const char *)first.data, first.size, stdout);
         }

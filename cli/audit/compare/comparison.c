@@ -17,7 +17,6 @@ enum {
     REPORT_TIMEOUT_MS = 10 * 60 * 1000, /* The node may have to fill the school's tables first. */
 };
 
-/* The state of the comparison of one school. */
 struct asking {
     struct served_comparison *comparison;
     uint64_t school, next_school;
@@ -27,7 +26,7 @@ struct asking {
     struct sample sample_ahead;
     Zhurnal__V1__RowChoice choice;
     struct row_piece rebuilt;
-    struct arena arenas[2], *arena; /* One arena has `rebuilt`, and the other has choice.from. */
+    struct arena arenas[2], *arena; /* They take turns: one holds `rebuilt`, one choice.from. */
     struct differences found;
     struct error tables; /* Why the rebuild has no tables of this school. */
     struct error log;    /* Set if a node has sent a wrong record. That ends the comparison. */
@@ -135,7 +134,6 @@ static void make_call(void *arg)
         &call->answer);
 }
 
-/* Brings the rebuild to the index of the node's answer. */
 static enum uncompared follow_answer(struct asking *a, size_t i, const struct rpc_answer *answer)
 {
     struct asked_node *node = &a->comparison->nodes[i];
@@ -159,7 +157,8 @@ static enum uncompared follow_answer(struct asking *a, size_t i, const struct rp
     return rebuild_index(rebuild) == index ? UNCOMPARED_NOTHING : UNCOMPARED_INDEX;
 }
 
-/* Fills a->rebuilt. With is_list, also fills a->found, using the node's rows if there are any. */
+/* Reads the auditor's own version of the current range of rows into a->rebuilt. With is_list, also
+ * lists in a->found how the node's rows (`served`, may be NULL) differ. */
 static enum uncompared read_rebuilt(
     struct asking *a, size_t i, bool is_list, const Zhurnal__V1__ListRowsResponse *served)
 {
@@ -182,8 +181,8 @@ static enum uncompared read_rebuilt(
     return status == STATUS_OK ? UNCOMPARED_NOTHING : UNCOMPARED_HERE;
 }
 
-/* Compares the hashes, and notes the next school. A school that only the node has is compared too,
- * so that its rows are listed as differences. */
+/* Returns whether the node's hash of the rows equals ours, and sets a->next_school. That may be a
+ * school that only the node has, so that its rows get listed as differences. */
 static bool take_hash(struct asking *a, const Zhurnal__V1__HashRowsResponse *served)
 {
     uint8_t own[SHA256_SIZE];
@@ -213,7 +212,8 @@ static void keep_difference(struct asking *a, size_t i, struct difference *found
         a->named < DIFFERENCES_IN_SCHOOL && buffer_append(list, found, sizeof *found) == STATUS_OK;
 }
 
-/* Lists the differing rows. The hash was wrong, so it counts whatever the node answers now. */
+/* Asks the node for the rows whose hash was wrong, and lists those that differ. The wrong hash
+ * counts as a difference whatever the node answers to this call. */
 static enum uncompared name_differences(struct asking *a, size_t i)
 {
     struct piece_call call = call_for(a, i, true);
@@ -232,7 +232,7 @@ static enum uncompared name_differences(struct asking *a, size_t i)
     return reason;
 }
 
-/* Hashes our piece while the node hashes its own. Returns false if ours is still to be hashed. */
+/* Hashes our range of rows while the node hashes its own. False: ours is not hashed yet. */
 static bool hash_both(struct asking *a, size_t i, struct piece_call *call)
 {
     uv_thread_t thread;
@@ -245,7 +245,7 @@ static bool hash_both(struct asking *a, size_t i, struct piece_call *call)
     return is_made;
 }
 
-/* If this returns UNCOMPARED_NOTHING, a->rebuilt is the piece that was compared. */
+/* Compares one range of rows with node i. On UNCOMPARED_NOTHING, a->rebuilt is that range. */
 static enum uncompared compare_piece(struct asking *a, size_t i)
 {
     struct piece_call call = call_for(a, i, false);
@@ -258,7 +258,7 @@ static enum uncompared compare_piece(struct asking *a, size_t i)
     const bool differs =
         reason == UNCOMPARED_NOTHING && !take_hash(a, (const void *)call.answer.message);
     rpc_answer_deinit(&call.answer);
-    /* An honest node differs only if it was upgraded or restored since its last status. */
+    /* Ask for the status again: an honest node may differ after an upgrade or a restore. */
     reason = differs ? poll_node(a->comparison, i, false) : reason;
     return differs && reason == UNCOMPARED_NOTHING ? name_differences(a, i) : reason;
 }
@@ -269,7 +269,7 @@ static enum uncompared try_piece(struct asking *a, size_t i)
     for (unsigned attempt = 1;; attempt++) {
         const uint64_t began_ms = steady_clock_ms();
         const enum uncompared reason = compare_piece(a, i);
-        /* A node that failed after filling the school's tables would do so at each attempt. */
+        /* A refusal for report tables is not retried: the node would fill them and fail again. */
         if (reason == UNCOMPARED_NOTHING || reason == UNCOMPARED_HERE || attempt == ATTEMPTS ||
             (reason == UNCOMPARED_REFUSED && a->choice.of_reports) ||
             steady_clock_ms() - began_ms >= REPORT_TIMEOUT_MS) {
@@ -285,7 +285,8 @@ static enum uncompared try_piece(struct asking *a, size_t i)
 
 /* ---- one school ---- */
 
-/* The rebuild says where the next piece begins, so a node cannot hide a row between two pieces. */
+/* Compares all rows of the school with node i, range by range. Our own copy decides where the next
+ * range begins, so a node cannot hide a row between two ranges. */
 static void compare_pieces(struct asking *a, size_t i, bool of_reports)
 {
     struct served_comparison *comparison = a->comparison;
@@ -333,7 +334,7 @@ static uint64_t count_rows(struct source *source, enum fact_row_kind kind)
 static bool choose_school_ahead(struct asking *a, const struct journal_reader *reader)
 {
     struct source source;
-    /* A school that only a node has may have come before the school that was filled ahead. */
+    /* Drop tables filled in advance if a school that only a node has came before theirs. */
     if (a->school_ahead > a->school) {
         rebuild_drop_tables(&a->comparison->rebuild, a->school_ahead);
     }
@@ -345,7 +346,7 @@ static bool choose_school_ahead(struct asking *a, const struct journal_reader *r
     return a->school_ahead != 0;
 }
 
-/* Returns false if the rebuild has failed. */
+/* Prepares the comparison of a->school. Returns false if our own copy of the data has failed. */
 static bool begin_school(struct asking *a)
 {
     uint64_t *covered = a->comparison->outcome.covered;

@@ -13,7 +13,6 @@
 #include "cli/audit/compare/outcome.h"
 #include "cli/audit/compare/rebuild.h"
 
-/* The last known state of a node that is being compared. */
 struct asked_node {
     struct rebuild_source source;
     uint64_t applied;
@@ -21,7 +20,7 @@ struct asked_node {
     struct error why;    /* The details of the last failure. */
 };
 
-/* Zero this, then set outcome.scope, outcome.seed and hides_texts. It must not move in memory. */
+/* One comparison. Zero it, then set outcome.scope, outcome.seed and hides_texts. Never move it. */
 struct served_comparison {
     struct comparison_outcome outcome;
     bool hides_texts;

@@ -1,4 +1,5 @@
-/* Finds the rows in which a node's piece differs from the rebuild's, and names what they are about.
+/* Finds the rows in which a node's data differs from the auditor's own copy (the "rebuild"), within
+ * one range of rows (a "piece"), and says what these rows are about.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_COMPARE_DIFFERENCES_H
@@ -39,11 +40,11 @@ struct cell_place {
     uint64_t school, class_id, subject, page, lesson, period;
     uint64_t pupil; /* This may also be an adult: see is_of_adult. */
     uint64_t entry; /* The index of the entry that the value comes from. */
-    uint64_t row;   /* In a table of reports, the number in the row's first column. */
+    uint64_t row;   /* Identifies a row of a report table: the number in its first column. */
     uint32_t day, from_day, to_day;
     uint32_t event_kind;
     char table[WORDS_SIZE], column[WORDS_SIZE];
-    char field[WORDS_SIZE]; /* "mark", "final_mark", a member of a fact, or a column. */
+    char field[WORDS_SIZE]; /* What differs: "mark", "final_mark", a fact's field, or a column. */
 };
 
 struct difference {
@@ -52,14 +53,14 @@ struct difference {
     struct cell_place place;
     struct cell_value served, rebuilt;
     char row_texts[WORDS_NAME_SIZE]; /* The first texts of a row in a table of reports. */
-    /* A name is empty if `place` has no such school, class, subject, pupil or period. */
+    /* The names for the ids in `place`. A name is empty if `place` lacks that id. */
     char school_name[WORDS_NAME_SIZE], class_name[WORDS_NAME_SIZE], subject_name[WORDS_NAME_SIZE],
         pupil_name[WORDS_NAME_SIZE], period_name[WORDS_SIZE];
     bool is_of_adult;
     uint32_t nodes; /* A bit for each node with this difference. The caller sets it. */
 };
 
-/* The first differences of one piece. */
+/* The first differences found in one range of rows. */
 struct differences {
     const struct row_piece *rebuilt;
     struct difference at[DIFFERENCES_IN_PIECE];
@@ -76,7 +77,6 @@ void differences_find(const Zhurnal__V1__ListRowsResponse *served, const struct 
 void difference_hide_texts(struct difference *difference);
 /* Whether the values that differ are marks, of a lesson or of a period. */
 bool difference_is_of_mark(const struct difference *difference);
-/* Whether both differences are in the same cell, with the same two values. */
 bool difference_is_same(const struct difference *a, const struct difference *b);
 
 /* ---- for fact_differences.c and table_differences.c ---- */

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 
 struct stored_facts {
-    struct fact *at; /* NULL: the row holds no facts, or is malformed. */
+    struct fact *at; /* The row's facts. NULL if it is no row of facts, or is malformed. */
     size_t count;
 };
 
@@ -120,7 +120,7 @@ static void add_facts(struct differences *found, struct difference d, const stru
     differences_add(found, &d);
 }
 
-/* The caller frees `at`. A row that is missing has no facts. */
+/* Unpacks the facts of the row `of` (NULL: a missing row, no facts). The caller frees `.at`. */
 static struct stored_facts read_facts(const struct fact_row *row, const Zhurnal__V1__StoredRow *of)
 {
     const struct bytes packed = of != NULL ? field_bytes(of->value) : bytes_of("", 0);
@@ -133,7 +133,8 @@ static struct stored_facts read_facts(const struct fact_row *row, const Zhurnal_
     return facts;
 }
 
-/* At a mismatch, the list with more remaining facts has the fact that the other list lacks. */
+/* Walks both lists of facts. At a mismatch, the list with more facts left is taken to have an extra
+ * one. If both have equally many left, the fact is taken to be changed. */
 static void compare_facts(struct differences *found, const struct difference *whole,
     struct stored_facts served, struct stored_facts rebuilt)
 {

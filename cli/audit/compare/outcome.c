@@ -124,7 +124,6 @@ static void write_quoted(const char *text, FILE *out)
     (void)fputs("»", out);
 }
 
-/* Writes a name and an id, for example: class «5А» (110). */
 static void write_named(const char *word, const char *name, uint64_t id, FILE *out)
 {
     if (name[0] == '\0' && id == 0) {
@@ -384,7 +383,7 @@ static json_t *name_json(const char *name)
     return name[0] != '\0' ? json_out_text(name) : NULL;
 }
 
-/* Returns the JSON value true for a whole record, and for a text that is hidden. */
+/* Converts a cell to JSON. A whole record or a hidden text is shown only as `true`. */
 static json_t *value_json(const struct cell_value *value)
 {
     return value->kind == CELL_NOTHING                          ? json_null()

@@ -45,11 +45,11 @@ struct compared_node {
     uint64_t node;
     char name[MACHINE_NAME_SIZE];        /* The node's name in messages. */
     char version[COMPARED_VERSION_SIZE]; /* Only letters, digits and punctuation. */
-    uint64_t compared, differing;        /* These count answers. Each hashes one piece of rows. */
-    uint64_t rows;                       /* The number of rows in these pieces. */
+    uint64_t compared, differing;        /* How many ranges of rows were compared, and differed. */
+    uint64_t rows;                       /* The number of rows in the compared ranges. */
     struct {
         bool holds;
-        uint64_t answers; /* 0 if no node could be compared, so that no call was made. */
+        uint64_t answers; /* Ranges of rows not compared. 0 if no call was made to any node. */
         char detail[COMPARED_DETAIL_SIZE]; /* The first error's sentence. */
     } uncompared[UNCOMPARED_REASONS];
 };
@@ -65,7 +65,7 @@ struct comparison_outcome {
     enum comparison_scope scope;
     enum uncompared choice; /* Why nothing was compared. */
     uint64_t seed;
-    /* How many classes, pages and pupils the rows are about. For reports, it counts schools. */
+    /* How many classes, pages or pupils were compared, by kind of view. For reports: schools. */
     uint64_t covered[SHOWN_IN_KINDS];
     struct compared_node nodes[ENDPOINTS_MAX];
     size_t node_count;
@@ -86,7 +86,7 @@ bool comparison_covers_cluster(const struct comparison_outcome *outcome);
 
 /* Prints each difference, and warns about everything that was not compared. */
 void comparison_say(const struct comparison_outcome *outcome);
-/* Returns NULL if memory runs out. */
+/* Returns the outcome as a JSON object, or NULL if memory runs out. */
 json_t *comparison_json(const struct comparison_outcome *outcome);
 /* Writes the report's lines from «Сверка с узлами» to «Расхождений». put_label() begins each. */
 void comparison_write_report(const struct comparison_outcome *outcome,

@@ -34,7 +34,7 @@ struct rebuild_ahead {
     const struct sample *sample;
 };
 
-/* Initialize this with zeros. It must not move in memory while it is open. */
+/* The auditor's own copy of the data. Zero it first, and do not move it while it is open. */
 struct rebuild {
     struct verifier *verifier;
     struct log_files files;
@@ -75,14 +75,15 @@ int rebuild_catch_up(struct rebuild *rebuild, const struct rebuild_source *sourc
 bool rebuild_begin_view(struct rebuild *rebuild, struct rebuild_view *view);
 void rebuild_end_view(struct rebuild_view *view);
 
-/* Fills the piece as a node would. First fills the tables of reports for `sample`, or completely if
- * it is NULL. Keep a school's sample the same until rebuild_drop_tables(). Returns a status. */
+/* Reads a range of rows as a node would. First fills the report tables for `sample`, or fully if it
+ * is NULL. Keep a school's sample the same until rebuild_drop_tables(). Returns a status. */
 int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
     struct row_piece *piece, struct error *err);
 /* Begins to fill a school's tables on a second thread, so that rebuild_read_piece() finds little
  * left to do. That function reports any failure. The sample is borrowed until rebuild_wait(). */
 void rebuild_fill_ahead(struct rebuild *rebuild, uint64_t school, const struct sample *sample);
-/* Call this before the tables filled ahead are read or dropped, and before the next fill ahead. */
+/* Waits for rebuild_fill_ahead(). Call it before reading or dropping the tables that this function
+ * fills, and before calling that function again. */
 void rebuild_wait(struct rebuild *rebuild);
 /* Deletes a school's tables of reports, so that those of only two schools take room. */
 void rebuild_drop_tables(struct rebuild *rebuild, uint64_t school);

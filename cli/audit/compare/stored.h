@@ -1,4 +1,4 @@
-/* Says in Russian which of a node's data a run has compared. stored.def has the rows.
+/* Says in Russian which of a node's data a run has compared. stored.def lists the kinds of data.
  *
  * Threads: any. */
 #ifndef CLI_AUDIT_COMPARE_STORED_H

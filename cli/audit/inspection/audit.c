@@ -116,7 +116,7 @@ static int take_directory(const char *dir, struct file_lock *lock)
 
 /* ---- the nodes ---- */
 
-/* Runs before the log is read, so that every entry that existed at this time gets verified. */
+/* Notes the current time. Call it before the log is read, so that all older entries are read. */
 static void find_current_time(struct cli_session *session)
 {
     struct inspection *found = &job.found;
@@ -137,7 +137,7 @@ static void find_nodes(struct cli_session *session)
     struct context *answering = &found->answering;
     *answering = *context;
     answering->endpoint_count = 0;
-    answering->own_endpoints = true; /* Verify the nodes even if --backup is given too. */
+    answering->own_endpoints = true; /* Makes `verify` read the nodes even with --backup. */
     for (unsigned i = 0; i < context->endpoint_count; i++) {
         struct rpc_answer answer;
         const Zhurnal__V1__StatusResponse *status = session_status(session, i, &answer);
@@ -228,7 +228,7 @@ static enum conclusion conclude(int code)
     if (comparison_count_differing(&job.found.comparison) > 0) {
         return CONCLUSION_WRONG_VIEWS;
     }
-    if (is_any_behind()) { /* An unreachable node may have the missing entries. */
+    if (is_any_behind()) { /* Missing entries prove a loss only if all nodes have answered. */
         return has_heard_all() ? CONCLUSION_BEHIND : CONCLUSION_FAILED;
     }
     if (word == WITNESS_LOST) {
@@ -248,8 +248,9 @@ static enum conclusion conclude(int code)
                                                                           : CONCLUSION_FIRST;
 }
 
-/* An incomplete run saves its hashes too. Otherwise a forger could keep one node offline, and none
- * would ever be saved. Backdated entries and a cut printout leave the earlier hashes valid. */
+/* Saves the entries' hashes for later runs. An incomplete run does so too: otherwise a forger could
+ * prevent it for ever by keeping one node offline. Backdated entries, and a printout whose entries
+ * a recovery has dropped, leave the earlier hashes valid. */
 static void keep_evidence(void)
 {
     struct inspection *found = &job.found;
@@ -267,7 +268,6 @@ static void keep_evidence(void)
     }
 }
 
-/* Returns the exit code of the conclusion. */
 static int inspect(void)
 {
     struct error err;
@@ -344,7 +344,8 @@ static bool file_text(const char *ending, struct memory_text *draft)
     return true;
 }
 
-/* Saves the finding, because a forger may undo the change. The evidence keeps an accepted loss. */
+/* Saves a found difference for later runs, because a forger may undo the change. A loss of entries
+ * that the auditor has accepted is skipped: the saved evidence already records it. */
 static bool remember_finding(void)
 {
     struct error err;
@@ -360,7 +361,8 @@ static bool remember_finding(void)
     return true;
 }
 
-/* Call this after the page and its finding are on disk: later runs skip what it marks reported. */
+/* Marks printouts and backdated entries as reported, so that later runs skip them. Call this only
+ * after the page and its finding are on disk. */
 static bool remember_reported(void)
 {
     struct error err;

@@ -3,8 +3,7 @@
 #include "cli/audit/compare/stored.h"
 #include "cli/audit/inspection/lines.h"
 
-/* An incomplete comparison proves nothing, because a forger may have chosen which data it leaves
- * out. */
+/* An incomplete comparison counts as none, because a forger may have chosen what it left out. */
 static enum comparison_scope proven_scope(const struct inspection *in)
 {
     return in->has_compared && comparison_is_complete(&in->comparison) ? in->comparison.scope

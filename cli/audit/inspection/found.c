@@ -110,7 +110,8 @@ static void write_nodes(const struct inspection *in, uint32_t nodes, FILE *out)
     }
 }
 
-/* Only the values of marks mean something to an inspector. The report of `verify` has the rest. */
+/* Describes a difference. Only marks are quoted, as other values mean nothing to an inspector. The
+ * report of `verify` has those. */
 static void write_values(const struct difference *d, FILE *out)
 {
     const bool is_mark = difference_is_of_mark(d);

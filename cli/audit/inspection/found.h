@@ -4,7 +4,7 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* May call a node for the names in an entry. Returns true if over `most` entries are backdated. */
+/* Writes the findings. May call a node for names. True: over `most` entries are backdated. */
 bool found_write(const struct inspection *inspection, size_t most, FILE *out);
 
 #endif

@@ -19,15 +19,16 @@ enum conclusion {
     CONCLUSIONS
 };
 
-/* School 0 has such a struct too. Times are seconds since 1970, or 0 if they are not known. */
+/* One school's results, also for the cluster's own entries (school 0). Times are seconds since
+ * 1970, or 0 if they are not known. */
 struct inspected_school {
     uint64_t school;
 
     /* These fields are read from the files of earlier runs. */
     uint64_t held, held_epoch;
     int64_t first_s, last_s;    /* The times of the first and last run that saved entries. */
-    int64_t accepted_s;         /* When a loss was last accepted. */
-    struct witness_time listed; /* Changes of signed results were listed up to this point. */
+    int64_t accepted_s;         /* When the auditor last accepted a loss of entries. */
+    struct witness_time listed; /* Where the last list of changes to signed marks ended. */
 
     /* These fields are the results of this run. */
     bool is_verified;
@@ -37,7 +38,7 @@ struct inspected_school {
     int64_t seen_s; /* When a run first saved that entry. */
     uint64_t index; /* The log index of the entry that is now at that position. 0: none. */
     struct buffer payload;     /* The bytes of the entry at `index`. */
-    struct witness_copy shown; /* The school's history now. Its note is empty. */
+    struct witness_copy shown; /* The school's current history, without a signed note. */
     bool has_changes;          /* `changes` was computed. It may be empty. */
     struct buffer changes;     /* A line of the page for each change of a signed result. */
 };
@@ -82,7 +83,7 @@ struct inspection {
     char name[INSPECTION_NAME_SIZE]; /* The common prefix of the run's file names. */
     char by[INSPECTION_BY_SIZE];
     bool hides_names;
-    struct buffer earlier; /* The lines of INSPECTION_FINDINGS. */
+    struct buffer earlier; /* The findings of earlier runs: the file INSPECTION_FINDINGS. */
     struct school_names names;
     struct inspected_school *schools;
     size_t school_count, school_room;
@@ -94,7 +95,7 @@ struct inspection {
     uint64_t epoch;             /* The highest epoch that a node has. */
     bool has_other_cluster;     /* The saved evidence is of another cluster. */
     struct current_time current;
-    struct buffer reported;     /* The backdated entries of earlier runs: see dates.h. */
+    struct buffer reported; /* The backdated entries that earlier runs have reported (dates.h). */
     struct backdated backdated; /* Only the findings that no earlier run has reported. */
 
     struct inspected_node endpoints[ENDPOINTS_MAX];
@@ -109,7 +110,7 @@ struct inspection {
     bool has_other_evidence;
     enum witness_word other_word; /* The most serious result of the evidence of --against. */
 
-    bool is_kept; /* This run's entries were saved in the evidence. */
+    bool is_kept; /* The hashes of this run's entries were saved for later runs. */
     bool cannot_keep;
     bool has_messages; /* Something was printed on standard error. */
 };

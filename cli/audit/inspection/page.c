@@ -20,7 +20,7 @@ enum { FINDINGS_SHOWN = 10, ITEMS_SHOWN = 10 };
     "чинить на серверах, пока их не осмотрит специалист. Сохраните свою папку: это "                   \
     "доказательство."
 
-/* Later pages quote a sentence up to its first colon or comma. */
+/* Each conclusion's texts. Later audit pages quote `sentence` up to its first colon or comma. */
 static const struct {
     const char *sentence, *advice;
 } conclusions[CONCLUSIONS] = {
@@ -120,7 +120,8 @@ void inspection_page_write_finding(const struct inspection *inspection, FILE *ou
         (int)strcspn(sentence, ":,"), sentence);
 }
 
-/* A weekly run repeats a finding. The first and last lines show when it began and ended. */
+/* Lists the findings of earlier runs. Weekly runs repeat a finding, so a long list is cut to its
+ * first and last lines, which show when the finding began and ended. */
 static void write_earlier(struct bytes findings, FILE *out)
 {
     const size_t count = lines_count(findings), half = FINDINGS_SHOWN / 2;
@@ -145,7 +146,6 @@ static void write_earlier(struct bytes findings, FILE *out)
 
 /* ---- what was compared ---- */
 
-/* Totals over the verified schools. */
 struct totals {
     uint64_t entries;
     size_t schools, with_past;

@@ -55,7 +55,7 @@ void past_free(struct inspection *inspection)
 
 /* ---- reading ---- */
 
-/* If the file is missing, the run that added the last entry is the last one that is known. */
+/* Returns the time of the last run. Without the file AUDITED, when the last entry was saved. */
 static int64_t read_last_time(const struct witness_school *kept)
 {
     struct buffer text = {0};
@@ -67,7 +67,8 @@ static int64_t read_last_time(const struct witness_school *kept)
     return is_known ? (int64_t)time : witness_times_seen(kept, kept->held.checkpoint.size);
 }
 
-/* Release 0.4.0 did not list changes, so after it the list begins at its last run. */
+/* Reads where the last list of changes ended. Release 0.4.0 wrote no such file, so the default is
+ * the end of the last run. */
 static struct witness_time read_listed(const struct witness_school *kept, int64_t last_s)
 {
     struct buffer text = {0};
@@ -247,7 +248,8 @@ static int make_note(struct witness_copy *copy, struct error *err)
     return status;
 }
 
-/* Checks once more that only entries that a recovery has dropped are replaced. */
+/* Records a loss of entries as an alarm, after comparing the two histories once more. So only
+ * entries that a recovery has dropped get replaced in the saved history. */
 static int open_case_of_loss(struct witness_school *kept, const struct inspected_school *school,
     int64_t now_s, struct error *err)
 {
@@ -268,7 +270,7 @@ static int open_case_of_loss(struct witness_school *kept, const struct inspected
                                       : witness_school_open_case(kept, &alarm, &school->shown, err);
 }
 
-/* Entries that have taken the place of lost ones are new, so the next list begins before them. */
+/* Saves where the next list of changes begins: before any entries that replaced lost ones. */
 static int keep_listed(const struct witness_school *kept, const struct inspected_school *school,
     int64_t now_s, struct error *err)
 {

@@ -43,7 +43,7 @@ int past_keep(const char *dir, struct inspection *inspection, struct error *err)
 
 /* ---- `folder` is the directory above the evidence ---- */
 
-/* Fills inspection->earlier. */
+/* Reads the findings of earlier runs into inspection->earlier. */
 int past_read_findings(const char *folder, struct inspection *inspection, struct error *err);
 int past_add_finding(const char *folder, struct bytes line, struct error *err);
 

@@ -31,13 +31,13 @@ static const struct inspected_sheet *next_match(const struct inspection *in, siz
     return NULL;
 }
 
-/* A day ends at another moment in each zone, so one more day is allowed. */
+/* Whether the printout has entries from after its day of receipt, plus one day for time zones. */
 static bool is_newer_than_its_day(const struct inspected_sheet *sheet)
 {
     return sheet->last_s / S_IN_DAY > civil_day_number(sheet->received_day) + 1;
 }
 
-/* A school's largest printout covers the others, so only it and the new ones get a line. */
+/* Of a school's matching printouts, lists the new ones and the largest, which covers the rest. */
 void sheet_lines_compared(const struct inspection *inspection, FILE *out)
 {
     char day[WORDS_SIZE];

@@ -4,7 +4,6 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* Whether the journal agrees with at least one printout. */
 bool sheet_lines_has_match(const struct inspection *inspection);
 
 /* These write the lines of «ЧТО СВЕРЕНО», «ЧТО НАЙДЕНО» and «ЧТО УТОЧНИТЬ». */

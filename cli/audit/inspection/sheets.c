@@ -133,7 +133,8 @@ static int read_source(const char *source, struct evidence_list *list)
               "бумаги, PDF или фотографии прочитайте телефоном и сохраните в текстовый файл.");
 }
 
-/* The administrator supplies log.pub too, so a printout is not refused for a key missing there. */
+/* Checks a printout's code. A signing key that log.pub lacks is no reason to refuse it, because
+ * that file comes from the administrator, who is being audited. */
 static int check_piece(
     const struct evidence *piece, const struct cli_session *session, const struct note_keys *keys)
 {
@@ -230,7 +231,7 @@ static int read_kept(
     if (sheet != NULL) {
         sheet->received_day = sheet->is_new ? sheet->received_day : (uint32_t)day;
         sheet->added_s = (int64_t)added_s;
-        /* A later restore may have brought the printout's entries back. */
+        /* Compare a lost printout again in a new epoch: a restore may bring its entries back. */
         const bool is_tried_again =
             sheet->is_new && inspection->epoch != 0 && epoch != inspection->epoch;
         sheet->was_cut |= strstr(name, LOST) != NULL && !is_tried_again;

@@ -19,11 +19,8 @@ int sheets_read_given(struct cli_session *session, const char *dir, struct inspe
 int sheets_read_kept(const char *folder, struct evidence_list *evidence,
     struct inspection *inspection, struct error *err);
 
-/* Notes the result of a verification for one printout. */
 void sheets_note(const struct against_result *result, struct inspection *inspection);
-/* Whether the printout was compared, and the journal agrees with it. */
 bool sheets_is_same(const struct inspected_sheet *sheet);
-/* Whether the journal agrees with a printout of this school. */
 bool sheets_match(const struct inspection *inspection, uint64_t school);
 /* Returns the most serious result among the printouts that were compared. */
 enum witness_word sheets_word(const struct inspection *inspection);
@@ -31,7 +28,7 @@ enum witness_word sheets_word(const struct inspection *inspection);
 /* Saves the new printouts that were compared, and sets aside those that a recovery has cut. */
 int sheets_keep(const char *folder, const struct inspection *inspection, struct error *err);
 
-/* Returns NULL if memory runs out. */
+/* Returns the printouts and their results as JSON, or NULL if memory runs out. */
 json_t *sheets_json(const struct inspection *inspection);
 void sheets_free(struct inspection *inspection);
 

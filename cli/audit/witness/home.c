@@ -17,7 +17,7 @@
 
 enum {
     FILE_MAX = 64 << 10,
-    /* If the last check is dated further ahead, its clock was wrong, and no node accepted it. */
+    /* A last check dated further in the future had a wrong clock, and no node accepted it. */
     AHEAD_SECONDS = 600,
 };
 

@@ -19,7 +19,7 @@ struct witness_home {
     struct note_signer signer;
     bool is_new; /* The key was made just now. */
     struct note_keys log_keys;
-    int64_t now; /* In seconds. Later than the previous check, so that nodes can sort the checks. */
+    int64_t now; /* This check's time in seconds. It always grows, so nodes can sort the checks. */
 };
 
 /* Creates the missing files. `name` is the name in the witness's certificate. The keys of

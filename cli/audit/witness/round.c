@@ -30,10 +30,10 @@ struct round {
     uint64_t schools[WITNESS_SCHOOLS_MAX]; /* In ascending order. */
     size_t school_count;
     bool has_more_schools;
-    /* The node that had all entries at current_s, which is 0 if a majority confirmed no node. */
+    /* A node that a majority confirmed as up to date, and when. current_s is 0 if there is none. */
     unsigned current_node;
     int64_t current_s;
-    struct witness_time current; /* That node's history of the current school. */
+    struct witness_time current; /* What current_node has of the school being checked. */
     /* The school and the node that are being asked, and the answer. */
     uint64_t school;
     unsigned at;
@@ -127,8 +127,8 @@ static void add_school(struct round *round, uint64_t school)
     round->schools[at] = school;
 }
 
-/* Accepts a new signing key, because TLS has shown that the node belongs to the cluster. A witness
- * that refused the key could check nothing more, and would miss a change signed by it. */
+/* Adds the cluster's new signing key to log.pub: TLS has shown that the node is genuine. A witness
+ * that refused the key could check nothing more, and would miss a change signed with it. */
 static int learn_key(struct round *round, const char *text, struct error *err)
 {
     struct note_key key;
@@ -248,7 +248,6 @@ static void fetch_checkpoints(struct round *round)
         .is_confirmed = round->current_s != 0 && node->has_checkpoint};
 }
 
-/* Chooses the remaining node with the longest history. Returns false if no node remains. */
 static bool choose_longest(struct round *round)
 {
     struct round_node *longest = NULL;
@@ -266,7 +265,7 @@ static bool choose_longest(struct round *round)
     return longest != NULL;
 }
 
-/* Whether a check of this checkpoint can add nothing to the earlier checks. */
+/* Whether the checkpoint was just checked, or is a prefix of the saved history. */
 static bool is_known(const struct checkpoint *checkpoint, struct witness_school *kept,
     const struct witness_finding *before)
 {
@@ -361,7 +360,7 @@ static void watch_school(struct round *round, bool has_nodes)
         (finding.comparison.word == WITNESS_SAME || finding.accepted)) {
         status = witness_times_add(&kept, round->current, &err);
     }
-    /* Damaged leaves do not hide an alarm, because the open alarms are read first. */
+    /* Report also after a failure: open alarms are read before the possibly damaged leaves. */
     findings_add_school(
         round->findings, home->dir, round->school, &kept, status == STATUS_OK ? &finding : NULL);
     if (status != STATUS_OK && (has_nodes || !is_read)) {

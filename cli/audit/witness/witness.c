@@ -51,7 +51,7 @@ static void report(const struct pair *pair, uint64_t school, const struct witnes
             (json_int_t)mine->checkpoint.size, "other", (json_int_t)theirs->checkpoint.size));
 }
 
-/* Returns false if one of the two witnesses has never seen the school. */
+/* Compares one school's two saved histories. Returns false if a witness has never seen it. */
 static bool compare_school(const struct pair *pair, uint64_t school)
 {
     static struct witness_school kept[2];

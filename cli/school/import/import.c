@@ -31,7 +31,7 @@
 
 /* ---- reading a file, or the files of a directory ---- */
 
-/* A zeroed struct has no files. */
+/* The files to import. A zeroed struct is an empty list. */
 struct import_files {
     struct lists_file *at;
     struct buffer *buffers; /* The contents of each file. */
@@ -125,8 +125,8 @@ static int read_directory(struct import_files *files, const char *path, size_t f
     return code;
 }
 
-/* `path` is borrowed. Returns an exit code, after printing any error. Call
- * import_files_free() in every case. */
+/* Reads a file, or the files of a directory. `path` is borrowed. Returns an exit code, after
+ * printing any error. Call import_files_free() in every case. */
 static int import_files_read(struct import_files *files, const char *path, bool is_large)
 {
     const size_t factor = is_large ? WORKBOOK_LARGE_FACTOR : 1;
@@ -162,7 +162,6 @@ struct import_progress {
 
 enum { RETRIES = 100, PAUSE_MS = 100, HEADS_MAX = 16 };
 
-/* Turns the status of a function of lists.h into an exit code, and prints any error. */
 static int import_status(int status)
 {
     if (status != STATUS_OK) {
@@ -176,11 +175,10 @@ static int import_status(int status)
 
 /* ---- reading ---- */
 
-/* The most recently appointed heads. */
 struct heads {
     uint64_t at[HEADS_MAX];
     size_t count;
-    bool wants_first; /* Most schools have had one head, who is in their first entry. */
+    bool wants_first; /* Stop at the first head found: most schools have had only one. */
 };
 
 static int note_heads(
@@ -291,7 +289,7 @@ static int import_read_journal(struct cli_session *session, struct lists *lists,
 
 /* ---- recording ---- */
 
-/* The founder may not read the journal. So a check-only request asks whether it has this entry. */
+/* Whether the entry is recorded. The founder may not read, so a check-only write finds out. */
 static bool import_is_recorded(struct cli_session *session, const struct lists_entry *entry)
 {
     Zhurnal__V1__AppendRequest request = *entry->request;
@@ -303,7 +301,7 @@ static bool import_is_recorded(struct cli_session *session, const struct lists_e
     return code == GRPC_ALREADY_EXISTS;
 }
 
-/* Prints the place in the file. If one event is at fault, the verdict names it. */
+/* Prints where in the file a failed entry comes from, or its faulty event if that is known. */
 static void say_place(const struct lists_entry *entry, bool is_unknown, struct rpc_answer *answer)
 {
     struct verdict verdict = {0};
@@ -329,7 +327,7 @@ static int import_record(
         uv_sleep(tries > 0 ? PAUSE_MS : 0);
         code = session_call_again(session, &entry->request->base, &outcome, &answer);
         if (draft->actor == NULL && code == GRPC_ALREADY_EXISTS) {
-            code = GRPC_OK; /* The node that import_is_recorded() has asked was behind. */
+            code = GRPC_OK; /* Already recorded: import_is_recorded() had asked a lagging node. */
         }
         if (code != GRPC_OK && (code != GRPC_UNAVAILABLE || tries + 1 == RETRIES)) {
             say_place(entry, outcome.is_unknown, &answer);
@@ -425,7 +423,7 @@ static int take_answers(struct import *import)
     for (size_t i = 0; i < import->request.answer_count; i++) {
         const char *text = import->request.answers[i];
         const char *value = strchr(text, '=');
-        if (value != NULL) { /* The later markup edit wins, also if its key was used before. */
+        if (value != NULL) { /* The last value of a key wins, and moves the key to the end. */
             (void)json_object_deln(import->answers, text, (size_t)(value - text));
         }
         if (value == NULL ||
@@ -438,7 +436,7 @@ static int take_answers(struct import *import)
     return import->request.markups != NULL ? take_markups(import) : EXIT_OK;
 }
 
-/* Starts the import from scratch. With `founds`, the journal is not used. */
+/* Starts the import from scratch. `founds`: it creates the school, so it reads no journal. */
 static int begin(struct import *import, bool founds)
 {
     const struct import_request *request = &import->request;
@@ -476,7 +474,6 @@ static int refuse(const struct import *import, const json_t *preview)
     return EXIT_REFUSED;
 }
 
-/* Runs all checks that need no node. */
 static int check(struct import *import)
 {
     int code = import_files_read(&import->files, import->request.path, import->request.large);
@@ -600,7 +597,7 @@ static int former(struct import *import)
 {
     const struct import_request *request = &import->request;
     int code = begin(import, false);
-    /* Without a file, any id will do until the head's id is found in the log. */
+    /* If the head is not known yet, start with a dummy id. The real one is found in the log. */
     code = code == EXIT_OK ? import_read_journal(&import->session, import->lists,
                                  import->head != 0 ? import->head : UINT64_MAX)
                            : code;

@@ -9,7 +9,7 @@
 enum { IMPORT_NAME_SIZE = 512 };
 
 struct import_request {
-    const char *path; /* NULL with undo and lists_imports. */
+    const char *path; /* The file or directory to import. NULL with undo and lists_imports. */
     uint64_t school;  /* 0: the school that the file specifies. */
     bool found, dry_run, large, all_notes;
     bool undo, lists_imports;
@@ -17,8 +17,8 @@ struct import_request {
     bool quiet;      /* Print nothing on standard output. */
     const char *const *answers;
     size_t answer_count;
-    const char *markups;     /* The file of saved markups. Optional. */
-    const char *save_markup; /* Optional. Saves this markup there under this name. */
+    const char *markups;     /* Optional. The file of saved markups: what a sheet's cells mean. */
+    const char *save_markup; /* Optional. The name under which to save this import's markup. */
     uint64_t *head_out;      /* Optional. Receives the head's id. */
 };
 

@@ -110,7 +110,7 @@ static void say_with_choices(const json_t *note, const char *kind, long long cou
         const json_t *choice = json_array_get(choices, i);
         const char *value = text_of(choice, "value");
         const char *name = text_of(note, "name");
-        /* For an unknown pupil the choices are the whole class, so unlike names are hidden. */
+        /* An unknown pupil's choices are the whole class, so show only the similar names. */
         if (json_array_size(choices) > PEOPLE_SAID && name[0] != '\0' &&
             isdigit((unsigned char)value[0]) && strcmp(value, answer) != 0 &&
             !is_like_name(text_of(choice, "text"), name)) {
@@ -140,13 +140,15 @@ static void say_with_choices(const json_t *note, const char *kind, long long cou
     }
 }
 
-/* A saved markup answers many questions about texts. Those answered questions are not printed. */
+/* Whether to print the note. A saved markup answers many questions about texts, and questions that
+ * are answered are not printed. */
 static bool is_said(const json_t *note)
 {
     return text_of(note, "about")[0] == '\0' || !json_is_true(json_object_get(note, "answered"));
 }
 
-/* Returns NULL if the note needs its own line, as open questions and those about a text do. */
+/* Returns the kind under which the note is summarized with others. NULL: it needs its own line, as
+ * open questions and notes about a text do. */
 static const char *kind_to_fold(const json_t *notes, const json_t *note)
 {
     const bool is_own = json_array_size(notes) <= NOTES_FEW ||
@@ -154,7 +156,7 @@ static const char *kind_to_fold(const json_t *notes, const json_t *note)
     return is_own ? NULL : json_string_value(json_object_get(note, "kind"));
 }
 
-/* The first note of each kind represents the others. If memory runs out, all are printed. */
+/* Prints a section. With `folds`, one note stands for all of its kind, unless memory runs out. */
 static void say_kinds(const json_t *preview, const char *section, const char *prefix, bool folds)
 {
     const json_t *notes = json_object_get(preview, section);

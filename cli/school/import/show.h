@@ -15,7 +15,7 @@ int import_show_plan(const json_t *preview, bool takes_back);
 void import_show_refusal(const json_t *preview, const char *path);
 int import_show_former(const json_t *imports);
 int import_show_json(const json_t *value);
-/* Prints each sheet's markup, and each table as it will be recorded, to standard output. */
+/* Prints the role of each sheet's cells, and each table as it will be recorded, to stdout. */
 void import_show_tables(const json_t *preview);
 
 #endif

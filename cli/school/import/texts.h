@@ -1,4 +1,4 @@
-/* Prints the member "texts" of the preview of documents/import/README.md for a terminal. */
+/* Prints the field "texts" of an import's preview (documents/import/README.md) for a terminal. */
 #ifndef CLI_SCHOOL_IMPORT_TEXTS_H
 #define CLI_SCHOOL_IMPORT_TEXTS_H
 

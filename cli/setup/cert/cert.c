@@ -135,7 +135,7 @@ static int save(const struct authority *authority, const struct issued *issued,
     return status;
 }
 
-/* Passes on only the CA and the revocations of nodes. Other items name other schools' callers. */
+/* Writes only the CA and revocations of nodes. Other items would reveal other schools' callers. */
 static int hand_on_signed_settings_of_nodes(
     const struct signed_settings *settings, const char *path, struct error *err)
 {
@@ -158,8 +158,8 @@ static int hand_on_signed_settings_of_nodes(
     return status;
 }
 
-/* The certificate's holder must know who is revoked, and a new node needs the backup recipient.
- * Without revocations and a recipient, there is nothing to pass on. */
+/* Copies the signed settings to `out`: a certificate's holder must know who is revoked, and a new
+ * node needs the key that encrypts backups. Settings with only certificates are not copied. */
 static int hand_on_signed_settings(
     struct signed_settings *settings, const char *out, struct error *err)
 {
@@ -177,7 +177,7 @@ static int hand_on_signed_settings(
     return has_statements ? signed_settings_save(settings, path, err) : STATUS_OK;
 }
 
-/* The certificate is valid even if it cannot be noted here: the first node to see it notes it. */
+/* Adds the certificate to the signed settings. If that fails, the first node to see it adds it. */
 static void note(struct district_settings *district, const struct issued *issued, const char *out)
 {
     struct error err;
@@ -242,8 +242,8 @@ static bool is_revoked(const struct signed_settings *settings)
     return true;
 }
 
-/* With the addresses, the directory is all that a caller needs. An existing file may have the
- * addresses at which that caller reaches the nodes, so only a witness's file is overwritten. */
+/* Writes the nodes' addresses to `out`, so that a caller needs only that directory. An existing
+ * file may have the addresses that work for that caller, so only a witness's is overwritten. */
 static int hand_on_endpoints(const struct context *context, const char *out)
 {
     const bool is_witness = issue.request.kind == IDENTITY_WITNESS;
@@ -283,7 +283,8 @@ static int issue_one(const struct context *context)
     }
     issue.request.hosts = issue.hosts;
     issue.request.schools = issue.schools;
-    /* Nobody in the district maintains a witness, and its certificate opens no personal data. */
+    /* A witness gets a long-lived certificate by default, because nobody in the district maintains
+     * a witness, and its certificate gives no access to personal data. */
     bool lasts_long = issue.days == 0 && issue.request.kind == IDENTITY_WITNESS;
     issue.request.days = lasts_long ? DAYS_MAX : (int)issue.days;
     if (authority_load(&authority, context->tls, &err) != STATUS_OK) {
@@ -293,8 +294,8 @@ static int issue_one(const struct context *context)
     authority_destroy(authority);
     int code = district_settings_open(&district, context, true);
     if (code == EXIT_OK) {
-        /* `member replace` revokes a node by itself. A script of an earlier release may issue that
-         * node's certificate again, so it gets only a message, and no refusal. */
+        /* A revoked node only gets a message, and no refusal: `member replace` revokes nodes, and a
+         * script written for an earlier release may then issue that node's certificate again. */
         code = is_revoked(district.settings) && issue.request.kind != IDENTITY_NODE
             ? EXIT_REFUSED
             : sign(&district, context->tls, issue.out != NULL ? issue.out : context->tls);

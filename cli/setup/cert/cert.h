@@ -9,14 +9,14 @@ enum { CERT_DATE_SIZE = 16 };
 
 struct cert_revoking {
     const char *kind, *name;
-    const char *why; /* NULL: no reason is given. */
+    const char *why; /* The reason for the revocation, or NULL. */
     bool anyway;     /* Revoke the name even if it has no known certificate. */
 };
 
 int cert_list(const struct context *context);
 int cert_renew(const struct context *context);
 int cert_revoke(const struct context *context, const struct cert_revoking *revoking);
-/* With is_new, an existing key is replaced. */
+/* Runs `cert log-key`. With is_new, an existing key for signing checkpoints is replaced. */
 int cert_log_key(const struct context *context, bool is_new);
 
 /* Copies log.pub, and for a node also log.key, to the directory of a new certificate. Missing files
@@ -27,7 +27,6 @@ void cert_hand_on_log_key(
 /* Writes a date such as "2026-12-17" into `date`, and returns `date`. */
 const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE]);
 
-/* Runs cert init --cluster ID. */
 int cert_init_successor(const struct context *context, const char *id);
 
 #endif

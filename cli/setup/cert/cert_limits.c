@@ -18,7 +18,7 @@ enum {
     KINDS_END = 1024, /* Greater than all field numbers of zhurnal.v1.Event. */
 };
 
-/* The lists of limits are written from these sets, so the order of the options does not matter. */
+/* What --role, --call and --event allow. These are sets, so the options' order does not matter. */
 static struct {
     uint32_t roles; /* Each role has the bit 1 << role. */
     bool calls[CALL_COUNT];

@@ -18,9 +18,9 @@ bool cert_limits_take_event(void *arg, const char *text);
 /* Copies the limits of the options into the request. Returns the exit code. */
 int cert_limits_of_options(struct certificate_request *request);
 
-/* All certificates of a name have the same limits, because only a whole name can be revoked. So a
- * request without limits borrows those of its name from the signed settings. One with other limits
- * is refused, and so is one with other schools if the name is limited. Returns the exit code. */
+/* Keeps the limits equal for all certificates of a name, because only a whole name can be revoked.
+ * A request without limits gets those of its name. A request with other limits is refused, and so
+ * is one with other schools if the name is limited. Returns the exit code. */
 int cert_limits_keep(struct certificate_request *request, const struct signed_settings *settings);
 
 /* Prints a line such as "frontend sms is limited to the roles guardian; the calls GetDiary". */

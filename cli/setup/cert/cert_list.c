@@ -23,7 +23,7 @@ const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE])
     return date;
 }
 
-/* Programs read these words, so they never change. */
+/* Returns the state of a certificate. Programs read these words, so never change them. */
 static const char *state_of(const struct settings_round *round, const struct signed_setting *item)
 {
     const struct signed_settings *settings = round->district.settings;
@@ -190,7 +190,7 @@ static void print_statement(
     } else if (signed_settings_ignore(settings, item)) {
         printf("This cluster ignores a revocation of %s %s from another epoch, of %s\n",
             kind_of(item), identity->name, date);
-        return; /* The revocation's reason does not apply to this cluster. */
+        return; /* Omit the reason, because the revocation does not apply here. */
     } else if (item == signed_settings_recipient(settings)) {
         printf("The recipient of backups since %s is %s", date,
             hex_encode(item->recipient, SIGNED_RECIPIENT_SIZE, key));

@@ -14,7 +14,7 @@
 
 /* ---- cert issue ---- */
 
-/* Copies log.key, but never replaces the file of that name from `cert issue --name log`. */
+/* Copies log.key, unless `to` has another kind of log.key, made by `cert issue --name log`. */
 static int hand_on_private(
     const char *from, const char *to, const uint8_t cluster[UUID_SIZE], struct error *err)
 {
@@ -48,7 +48,7 @@ void cert_hand_on_log_key(
 
 /* ---- the key of the directory ---- */
 
-/* Do not move this struct in memory. */
+/* The state of giving the checkpoint key to all nodes. Do not move this struct in memory. */
 struct giving {
     struct settings_round round;
     const char *dir;
@@ -67,7 +67,7 @@ static bool key_at(const struct giving *giving, unsigned endpoint, struct note_k
         note_key_parse(bytes_of_text(status->log_key), key, NULL) == STATUS_OK;
 }
 
-/* Adds the nodes' keys to log.pub, which may lack them. Old checkpoints must stay verifiable. */
+/* Adds the keys that the nodes sign with to log.pub, so that old checkpoints stay verifiable. */
 static int list_keys_in_use(const struct giving *giving, struct error *err)
 {
     struct note_keys keys;
@@ -86,7 +86,7 @@ static int list_keys_in_use(const struct giving *giving, struct error *err)
     return keys.count > before ? log_key_save_public(giving->dir, &keys, err) : STATUS_OK;
 }
 
-/* The cluster may have a key that only this copy of the directory lacks. */
+/* Whether log.pub exists or a node has a key. This copy of the directory may be out of date. */
 static bool has_had_key(const struct giving *giving)
 {
     struct note_keys keys;

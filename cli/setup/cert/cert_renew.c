@@ -1,5 +1,5 @@
-/* zhurnalctl cert renew: signs again the CA, its directory's callers, and the current keys of nodes
- * and portals. These find their new certificates in the signed settings, so nothing is copied. */
+/* zhurnalctl cert renew: renews the certificates of the CA, of the callers in its directory, and of
+ * nodes and portals. Those fetch theirs from the signed settings, so no file is copied. */
 #include "base/file.h"
 #include "base/time_units.h"
 #include "cli/common/json_out.h"
@@ -108,8 +108,8 @@ static int64_t first_certified_s(
     return first_s;
 }
 
-/* A newer key for the same job means that this one was given up. Anybody who still uses it may have
- * found it on an old disk. */
+/* Whether no newer key is certified for the same purpose. An older key was given up, and anybody
+ * who still uses it may have found it on an old disk. */
 static bool has_newest_key(const struct signed_settings *settings, const struct certificate *shown)
 {
     int64_t since_s = first_certified_s(settings, shown);
@@ -124,7 +124,8 @@ static bool has_newest_key(const struct signed_settings *settings, const struct 
     return true;
 }
 
-/* A portal reports with only one certificate, but fetches all certificates of its key. */
+/* Whether the holder will fetch a renewed certificate. A portal reports with only one of its
+ * certificates, but fetches all those of its key. */
 static bool fetches_signed_settings(
     const struct settings_round *round, const struct certificate *shown)
 {
@@ -168,7 +169,8 @@ static int renew_one(struct renewal *renewal, const struct signed_setting *item,
         : !has_newest_key(settings, certificate) ? "not renewed: a newer key has this name"
         : !fetches ? "not renewed: it fetches no orders. Upgrade it, or use cert issue"
                    : NULL;
-    /* Do not report a key that was given up, or a front end that calls only occasionally. */
+    /* An unused certificate is listed only if a portal should be using it. So a key that was given
+     * up is not listed, nor is a front end that calls only occasionally. */
     bool is_expected = use.is_reported && longest == NULL && has_newest_key(settings, certificate);
     if (!use.is_shown && (!is_expected || ends_s >= renewal->ends_s)) {
         return STATUS_OK;
@@ -197,7 +199,8 @@ static int compare_names(const void *first, const void *second)
                         : (a->schools[0] > b->schools[0]) - (a->schools[0] < b->schools[0]);
 }
 
-/* A witness may not fetch signed settings, so only a new directory can renew its certificate. */
+/* Lists the witnesses as not renewed. A witness may not fetch signed settings, so it needs a new
+ * directory from `cert issue`. */
 static void name_witnesses(struct renewal *renewal)
 {
     const struct signed_settings *settings = renewal->round.district.settings;
@@ -217,7 +220,7 @@ static int renew_machines(struct renewal *renewal, struct error *err)
 {
     const struct signed_settings *settings = renewal->round.district.settings;
     size_t count = 0;
-    /* The set grows during the renewal, so the certificates are listed first. */
+    /* Renewing adds items to the signed settings, so list the certificates first. */
     const struct signed_setting **list =
         calloc(signed_settings_count(settings) + 1, sizeof(const struct signed_setting *));
     if (list == NULL) {
@@ -242,7 +245,7 @@ static int renew_machines(struct renewal *renewal, struct error *err)
 
 /* ---- the directory's own certificates ---- */
 
-/* setup names a caller's file after its school or, if it has no school, after its kind. */
+/* Whether the directory has this key's certificate. setup names the file by school, or by kind. */
 static bool is_in_directory(const char *directory, const struct certificate *certificate)
 {
     const struct identity *identity = &certificate->identity;
@@ -263,8 +266,9 @@ static bool is_in_directory(const char *directory, const struct certificate *cer
     return is_there;
 }
 
-/* The keys of the directory's callers are beside ca.key, so they need not be seen in use. The
- * certificate of a spare copy is recognized by its long life, and must not be ended or replaced. */
+/* Whether this is a caller of the district's directory, which is renewed even if not seen in use:
+ * its key is beside ca.key. A caller of a spare copy of the directory is recognized by its
+ * long-lived certificate, which must not be ended or replaced. */
 static bool is_of_district(const struct renewal *renewal, const struct signed_setting *item)
 {
     const struct signed_settings *settings = renewal->round.district.settings;
@@ -278,7 +282,8 @@ static bool is_of_district(const struct renewal *renewal, const struct signed_se
             certificate->not_after_s > renewal->now_s && has_newest_key(settings, certificate));
 }
 
-/* The set grows during the loop. That only moves items to later positions, so none is missed. */
+/* Renewing adds signed items during the loop. That only moves items to later positions, so none is
+ * missed. */
 static int renew_district(struct renewal *renewal, struct error *err)
 {
     const struct signed_settings *settings = renewal->round.district.settings;

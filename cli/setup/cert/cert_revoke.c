@@ -31,11 +31,10 @@ static int read_name(const struct cert_revoking *revoking, struct identity *iden
     return EXIT_OK;
 }
 
-/* Finds the node whose certificate names this host. */
 static int find_node(const struct settings_round *round, const char *host, struct identity *named)
 {
     const struct signed_settings *settings = round->district.settings;
-    uint64_t found[2] = {0}; /* [0]: a revoked node, for a repeated command. [1]: any other. */
+    uint64_t found[2] = {0}; /* [1]: a node that is not revoked. [0]: a revoked one, for a rerun. */
     for (size_t i = 0; i < signed_settings_count(settings); i++) {
         const struct signed_setting *item = signed_settings_at(settings, i);
         const struct identity *identity = &item->certificate.identity;

@@ -16,7 +16,7 @@ static const char *place(const char *dir, const char *name, char path[CLI_PATH_S
     return path;
 }
 
-/* The marker file comes first, so that no command takes a half-made directory for a usual one. */
+/* FINGERPRINT_FILE is written first, so that a half-made directory never looks like a usual CA. */
 static int create(const char *dir, const uint8_t cluster[UUID_SIZE], struct error *err)
 {
     static const char MARK[] = "This authority waits for zhurnalctl setup.\n";

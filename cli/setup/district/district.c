@@ -47,7 +47,7 @@ int district_enter(
             context->tls, strerrordesc_np(errno));
         return EXIT_REFUSED;
     }
-    /* Locks ca.key, which is never replaced. signed_settings_save() locks the directory itself. */
+    /* ca.key is the lock, as it is never replaced. signed_settings_save() locks the directory. */
     district->lock = open(district_path(district, "ca.key", path), O_RDONLY | O_CLOEXEC);
     if (district->lock >= 0 && flock(district->lock, LOCK_EX | LOCK_NB) != 0 &&
         errno == EWOULDBLOCK) {
@@ -103,7 +103,8 @@ static void list_members(const struct leader_search *cluster, struct context *co
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
     context->endpoint_count = 0;
     for (size_t i = 0; group != NULL && i < group->n_members && i < ENDPOINTS_MAX; i++) {
-        /* A restored node has the address of a lost machine, until setup has moved it. */
+        /* Keep the endpoint that reached a restored node: its member address is a lost
+         * machine's. */
         bool is_reached = group->members[i]->node == group->leader && group->n_members == 1 &&
             !cluster->context.own_endpoints;
         const char *address =
@@ -131,8 +132,8 @@ int district_note_members(const struct leader_search *cluster, const char *dir)
 {
     struct context members;
     list_members(cluster, &members);
-    /* During a swap of addresses, one of the two nodes answers at an address that no member has.
-     * Only the old file leads to that node, which may be the leader, so keep the file. */
+    /* Keep the old file if two members have one address. They are swapping addresses, and only the
+     * old file leads to one of them, which may be the leader. */
     return members.endpoint_count > 0 && !has_address_twice(&members)
         ? options_save_endpoints(dir, &members)
         : EXIT_OK;
@@ -238,7 +239,7 @@ int district_connect(struct district_directory *district)
     int code = leader_open(&district->cluster, &district->context);
     district->is_connected = code == EXIT_OK;
     code = code == EXIT_OK ? district_share(district) : code;
-    /* The cluster may have reported that a caller of this copy of the directory is revoked. */
+    /* Replace our own certificates if the cluster has just reported that they are revoked. */
     code = code == EXIT_OK ? district_complete(district) : code;
     if (code == EXIT_OK) {
         district_learn_portals(district);

@@ -14,10 +14,10 @@
 /* In the district's directory: ca.pem and `orders` of the former CA. They are not trusted. */
 #define TAKEOVER_FORMER "former"
 
-/* This struct is large, so make it static. */
+/* The open directory of a district. This struct is large, so make it static. */
 struct district_directory {
     struct context context; /* A copy, with the operator's certificate. */
-    int lock;               /* -1: the directory has no CA yet. */
+    int lock;               /* The locked descriptor of ca.key. -1: the directory has no CA yet. */
     bool has_inventory;
     struct inventory inventory;
     struct district_settings settings; /* .settings NULL: the directory has no CA yet. */
@@ -33,21 +33,20 @@ int district_enter(
     struct district_directory *district, const struct context *context, bool may_be_new);
 void district_leave(struct district_directory *district);
 
-/* Writes the path of the directory's file `name` into `path`, and returns `path`. */
 const char *district_path(
     const struct district_directory *district, const char *name, char path[CLI_PATH_SIZE]);
 bool district_has(const struct district_directory *district, const char *name);
 
-/* Writes the signed settings and the inventory. */
 int district_save(struct district_directory *district);
 
-/* Opens `cluster`, and calls district_share(), district_complete() and district_learn_portals(). */
+/* Connects to the cluster, exchanges the signed settings, makes missing keys and certificates, and
+ * learns the portals that the inventory lacks. */
 int district_connect(struct district_directory *district);
 /* Gets the leader's status again. It waits up to --timeout for a leader. */
 int district_await_leader(struct district_directory *district);
-/* Updates `endpoints`, saves, and exchanges the signed settings with all members that answer. */
+/* Saves the directory with the members' addresses, and exchanges signed settings with them. */
 int district_share(struct district_directory *district);
-/* Asks all members. Prints the settings that their round trips need, and those not in force. */
+/* Asks all members, and prints advice on slow network links and on settings not in force. */
 void district_advise(struct district_directory *district);
 
 /* Makes this address the only endpoint, until its node reports other members. */
@@ -67,12 +66,12 @@ bool district_has_ended(
 /* Returns whether the node has a certificate of this CA, and is not revoked. */
 bool district_trusts_node(const struct district_directory *district, uint64_t node);
 
-/* Returns whether this portal has never called the leader, and its machine's node is trusted but no
- * member. The real cluster sees a rehearsal's machines like that, and a rehearsal the real ones. */
+/* Whether this portal has never called the leader, and its machine's node is trusted but no member.
+ * The real cluster and a test restore of it see each other's machines that way. */
 bool district_portal_is_stranger(const struct district_directory *district, const char *name);
 
-/* Returns the newest portal of only this school, or else the newest one of all schools. Among the
- * latter, one with a sub-name is preferred. NULL: there is none. */
+/* Returns the newest portal that serves only this school, or else the newest that serves all. Among
+ * those, one that serves the shared host name is preferred. NULL: there is none. */
 const struct paired_machine *district_portal(
     const struct district_directory *district, uint64_t school);
 
@@ -84,7 +83,6 @@ void district_learn_portals(struct district_directory *district);
 
 /* Returns EXIT_OK for STATUS_OK. Otherwise prints the error, and returns its exit code. */
 int exit_code_of(int status, const struct error *err);
-/* Makes the directory and its CA, if they are missing. */
 int district_make(struct district_directory *district);
 /* Makes the certificates of operator, founder and auditor, and portal.key, if they are missing.
  * Before the cluster is created, it makes log.key too. */
@@ -93,7 +91,7 @@ int district_complete(struct district_directory *district);
  * may_create: that key is made if it is missing. */
 int district_encrypt(struct district_directory *district, bool may_create);
 
-/* Returns whether backup.key exists and matches this public key. An empty one matches any key. */
+/* Whether backup.key exists and matches the public key `recipient`. An empty one always matches. */
 bool district_opens_backups(const struct district_directory *district, struct bytes recipient);
 
 /* Makes NAME.pem and NAME.key for a caller that uses this directory, if they are missing or
@@ -110,19 +108,18 @@ int district_certify(struct district_directory *district, const struct certifica
 int district_certify_portal(struct district_directory *district, const char *name,
     struct bytes public_key, uint64_t school);
 
-/* How a certificate is used, according to the nodes that answer. */
 struct cert_use {
-    bool is_shown;    /* A node uses it, or has a connection with it now. */
-    bool is_reported; /* A portal that fetches signed settings has used it. */
+    bool is_shown;    /* A node uses the certificate, or its holder is connected to a node now. */
+    bool is_reported; /* A portal that fetches signed settings has called with it. */
     int64_t last_ms;  /* When a node last had a connection with it. 0: never. */
 };
 struct cert_use cert_use_of(
     const struct settings_round *round, const struct signed_setting *certificate);
 
-/* Returns in `name` the key file of a school that had a portal of its own before. */
+/* Returns in `name` the file name of a school's own, older portal key, such as portal-77.key. */
 enum { DISTRICT_FILE_NAME_SIZE = 48 };
 const char *district_older_key(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE]);
-/* Gets the key of the school's logins and passwords. school 0: the district's portal.key. */
+/* Gets the key that protects the school's logins and passwords. School 0: portal.key itself. */
 int district_vault_key(
     const struct district_directory *district, uint64_t school, uint8_t key[KEYS_KEY_SIZE]);
 

@@ -110,7 +110,7 @@ static int put(const struct district_directory *district, const char *name, cons
     return file_replace_if_changed(path, buffer_bytes(contents), FILE_PRIVATE, err);
 }
 
-/* A revocation ends a name permanently, so the next name is district-2. */
+/* Makes a caller's key and certificate. If its name is revoked, it gets district-2, and so on. */
 static int issue_caller(struct district_directory *district, const char *file,
     enum identity_kind kind, uint64_t school, struct error *err)
 {

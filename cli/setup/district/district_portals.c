@@ -128,7 +128,8 @@ static void read_sub_names(const char *configured, struct paired_machine *portal
     }
 }
 
-/* The portal's pairing code is not known, so the hash of its name is used as the pin. */
+/* Adds a portal that only the cluster knows to the inventory. Its pairing code is not known, so the
+ * hash of its name is used as its `pin`, which identifies the record. */
 static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *caller)
 {
     const Zhurnal__V1__Principal *principal = caller->principal;

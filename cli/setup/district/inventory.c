@@ -81,7 +81,7 @@ static bool take_flag(const struct ini_line *line, const char *name, bool *out)
     return fits;
 }
 
-/* The machine's own letter comes first. */
+/* Parses `sub_names`: the letters x of the hosts x.NAME. The machine's own letter comes first. */
 static bool take_letters(const struct ini_line *line, struct paired_machine *machine)
 {
     bool fits = strcmp(line->name, "sub_names") == 0 && line->value[0] != '\0';
@@ -136,7 +136,7 @@ static bool take_of_school(struct inventory *inventory, const char *of, const st
     }
     struct added_school *school = inventory_school(inventory, id);
     school = school != NULL ? school : inventory_add_school(inventory, id);
-    /* Earlier releases wrote these two keys. They are ignored, because the cluster knows better. */
+    /* Ignore these two keys of earlier releases: the cluster has their current values. */
     const bool is_dropped = strcmp(line->name, "state") == 0 || strcmp(line->name, "head") == 0;
     return school != NULL &&
         (is_dropped || take_text(line, "code", school->code, sizeof school->code));

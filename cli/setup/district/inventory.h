@@ -16,16 +16,16 @@
 enum { INVENTORY_MACHINES_MAX = 1024, INVENTORY_SCHOOLS_MAX = 4096 };
 
 enum machine_state {
-    MACHINE_SENT,   /* The assignment may or may not have reached the machine. */
+    MACHINE_SENT,   /* The node's id and certificates may or may not have reached the machine. */
     MACHINE_PAIRED, /* The machine has confirmed the assignment. */
     MACHINE_MEMBER, /* The machine's node has become a voter. */
 };
 
-/* One use of one pairing code. A machine that has run join twice has two of these. */
+/* One use of a one-time code that `join` printed. A machine that ran join twice has two records. */
 struct paired_machine {
     uint8_t pin[PAIRING_PIN_SIZE];
     enum machine_state state;
-    /* Empty: this portal is known only from the cluster, and is not written to the file. */
+    /* The machine's address. Empty: a portal that only the cluster knows, which is not saved. */
     char address[FOUNDING_ADDRESS_SIZE];
     uint64_t node;     /* 0: the machine got only a portal. */
     uint64_t beside;   /* The existing node on the portal's machine. 0: none. */
@@ -35,20 +35,21 @@ struct paired_machine {
     char site[SITE_NAME_SIZE];           /* The host name at which browsers reach the portal. */
     char old_portal[IDENTITY_NAME_SIZE]; /* The portal that the machine had before. */
     uint64_t school;                     /* The only school that the portal serves. 0: all. */
-    /* If several machines share the site: the letter of this machine's sub-name, and the set of all
-     * letters that it knows (cli/setup/pairing/sub_name.h). Otherwise both are 0. */
+    /* If several machines share `site`, each also has a host x.SITE. These are this machine's
+     * letter x, and the set of all letters that it knows (cli/setup/pairing/sub_name.h). Otherwise
+     * 0. */
     char letter;
     unsigned letters;
 };
 
-/* A school is noted before it is registered. The cluster has only a hash of the code. */
+/* A school, saved before it is registered. The cluster has only a hash of the head's code. */
 struct added_school {
     uint64_t id;
     char code[KEYS_CODE_SIZE]; /* The last one-time code that this directory made for a head. */
 };
 
 struct inventory {
-    /* setup has made this directory, and no node of its cluster is known to exist. */
+    /* setup may create a cluster: it has made this directory, and no node is known to exist. */
     bool may_found;
     struct paired_machine machines[INVENTORY_MACHINES_MAX];
     size_t machine_count;

@@ -77,7 +77,7 @@ static const char *expected_for(const struct dns_machine *machine, const char *a
     return NULL;
 }
 
-/* Returns whether the sub-name's own records are right. */
+/* Returns whether the DNS records of the machine's own host, such as a.NAME, are right. */
 static bool check_sub_name(
     struct buffer *faults, const struct dns_machine *machines, const struct dns_machine *machine)
 {
@@ -120,7 +120,7 @@ void dns_records_check(struct buffer *faults, const char *name, const struct dns
 {
     struct dns_addresses allowed = {0};
     bool knows_all = true;
-    /* After a restore all records are wrong, and a line for each would only repeat their list. */
+    /* If all records are wrong, as after a restore, print one line instead of one for each. */
     if (!has_right_sub_name(machines, count)) {
         text_buffer_add(faults,
             "no sub-name of %s resolves to its machine: set all records, and remove the old ones\n",

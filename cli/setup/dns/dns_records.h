@@ -16,9 +16,9 @@ struct dns_addresses {
 };
 
 struct dns_machine {
-    char sub_name[SITE_NAME_SIZE]; /* Without a port. */
+    char sub_name[SITE_NAME_SIZE]; /* The machine's own host, such as a.NAME, without a port. */
     struct dns_addresses own;      /* Where the nodes call the machine. Empty: not known. */
-    struct dns_addresses found;    /* The addresses that DNS has for the sub-name. */
+    struct dns_addresses found;    /* The addresses that DNS returns for sub_name. */
 };
 
 void dns_addresses_add(struct dns_addresses *addresses, const char *address);

@@ -10,7 +10,8 @@
 
 /* ---- who serves the name ---- */
 
-/* `member remove` revokes a node and leaves its portal. A restore or a recovery revokes nobody. */
+/* Whether the portal's node is still trusted but no member, as after a restore or a recovery. A
+ * revoked node does not count: `member remove` revokes a node and leaves its portal running. */
 static bool is_lost(const struct district_directory *district, const struct paired_machine *portal)
 {
     const uint64_t node = machine_node(portal);
@@ -36,7 +37,7 @@ const char *shared_name(const struct district_directory *district)
     return NULL;
 }
 
-/* Returns whether pairing this machine will end the portal, or has made the portal. */
+/* Whether the portal is on this machine: pairing the machine replaces it, or has made it. */
 static bool is_on(const struct paired_machine *portal, const struct newcomer *machine)
 {
     const Zhurnal__Pairing__V1__Offer *offer = machine->offer;
@@ -65,8 +66,8 @@ struct dealing {
     const struct district_directory *district;
     const struct newcomer_plan *plan;
     unsigned taken;
-    unsigned known;  /* The letters that the unchanged portals know. */
-    bool only_known; /* The other machines are not paired again, so they learn no new letter. */
+    unsigned known;  /* The letters x of hosts x.NAME that the portals not paired now accept. */
+    bool only_known; /* Use only `known`: the other portals learn no new letter now. */
     char letters[NEWCOMERS_MAX];
 };
 
@@ -99,8 +100,8 @@ static unsigned letter_of_host(const char *address, const char *site)
     return 0;
 }
 
-/* Returns the letters whose sub-names are hosts of other machines. The nodes call each other by
- * these names, so this machine must not get one, except that of the machine that it replaces. */
+/* Returns the letters x for which x.SITE is another machine's host. Nodes call each other by these
+ * names, so this machine must not get one, except that of the machine that it replaces. */
 static unsigned letters_of_other_hosts(
     const struct dealing *dealing, const struct newcomer *machine)
 {
@@ -118,8 +119,8 @@ static unsigned letters_of_other_hosts(
     return letters & ~letter_of_host(machine->address, plan->site);
 }
 
-/* Reasons to give a machine a letter, the best one first. A better reason needs fewer changes of
- * DNS records. */
+/* Reasons to give a machine the letter x of a host x.SITE, the best one first. A better reason
+ * needs fewer changes of DNS records. */
 enum claim { PAIRED, OWN_HOST, REPLACES, CONFIGURED, SAME_PLACE, KNOWN, ANY, CLAIM_COUNT };
 
 static unsigned claimed(
@@ -147,7 +148,6 @@ static unsigned claimed(
     return claim == PAIRED ? letters : letters & ~letters_of_other_hosts(dealing, machine);
 }
 
-/* Returns the first letter of the set, or 0 if the set is empty. */
 static char first_of(unsigned letters)
 {
     for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
@@ -249,7 +249,7 @@ int shared_name_inherit(const struct district_directory *district, const struct 
     const unsigned own = claimed(&dealing, machine, PAIRED) | claimed(&dealing, machine, REPLACES) |
         claimed(&dealing, machine, CONFIGURED);
     const unsigned bit = sub_name_bit(dealing.letters[0]);
-    /* If the machine has a portal for another purpose, keep it, unless the command asks for one. */
+    /* Do not replace a portal that serves another name, unless the command asks for a portal. */
     const bool is_free =
         plan->site != NULL || machine->offer == NULL || machine->offer->portal[0] == '\0';
     if ((bit & own) == 0 && (!is_free || (bit & dealing.known) == 0)) {

@@ -11,9 +11,9 @@
 
 /* The machines that serve the name, sorted by letter. This struct is large, so make it static. */
 struct serving {
-    char name[SITE_NAME_SIZE]; /* Without a port. */
+    char name[SITE_NAME_SIZE]; /* The host name that the machines share, without a port. */
     struct dns_machine machines[SUB_NAMES_MAX];
-    char hosts[SUB_NAMES_MAX][FOUNDING_ADDRESS_SIZE]; /* Empty: not known. */
+    char hosts[SUB_NAMES_MAX][FOUNDING_ADDRESS_SIZE]; /* Each machine's host. Empty: not known. */
     size_t count;
     const Zhurnal__V1__GroupStatus *group; /* NULL: the members are not known. */
 };
@@ -35,7 +35,7 @@ static void look_up(const char *host, struct dns_addresses *addresses)
     freeaddrinfo(found);
 }
 
-/* The cluster knows where a member is now, and the inventory only where it was paired. */
+/* Adds the portal's machine. A member's current address wins over the one from its pairing. */
 static void add_machine(struct serving *serving, const struct district_directory *district,
     const struct paired_machine *portal)
 {
@@ -88,7 +88,7 @@ static bool is_host_of_other(const struct serving *serving, const char *name, si
     return false;
 }
 
-/* Warns and returns true if the name or a sub-name is the host of another machine. */
+/* Warns and returns true if the shared name, or a.NAME or the like, is another machine's host. */
 static bool warn_of_hosts(const struct serving *serving)
 {
     bool has_name = false, has_sub_name = false;
@@ -112,7 +112,8 @@ static bool warn_of_hosts(const struct serving *serving)
     return has_name || has_sub_name;
 }
 
-/* Adds the records that point `name` to machine `at`. Returns whether an address is private. */
+/* Adds the DNS records that point `name` to machine `at` to `list`, or prints them if `list` is
+ * NULL. Returns whether one of the addresses is private. */
 static bool add_records(json_t *list, const char *name, const struct serving *serving, size_t at)
 {
     if (is_host_of_other(serving, name, at)) {

@@ -22,27 +22,29 @@
 int slip_guard_pairing(struct district_directory *district, struct newcomer *machines,
     const struct newcomer_plan *plans, size_t count);
 
-/* The guard's rule for a machine with the data of the member at `home` (NULL: of no member). */
+/* Refuses a clone: a machine that has the data of the member at `home`, but another address. `home`
+ * is NULL if the machine has no member's data. */
 int slip_guard_address(const struct newcomer *machine, const char *home);
 
 /* ---- slip_guard_revoking.c ---- */
 
-/* For a command that revokes this name. why may be NULL. `anyway` (--anyway) allows ending the
- * others that the revocation affects, but never the caller itself. */
+/* Checks a revocation of this name before it is signed. `why` may be NULL. With `anyway` (--anyway)
+ * it may also lock out others that it affects, but never the caller itself. */
 int slip_guard_revoking(const struct settings_round *round, enum identity_kind kind,
     const char *name, const char *why, bool anyway);
 
 /* ---- slip_guard_sense.c ---- */
 
-/* What to do if the command would end a healthy node or portal while another one is failing. */
+/* What to do if the command would remove a healthy node or portal while another one is failing. */
 enum slip_answer {
     SLIP_REFUSES,
-    SLIP_WARNS, /* A stolen key may be in use, so a revocation is never delayed. */
+    SLIP_WARNS, /* Only warn. For revocations, which must not wait: the key may be stolen. */
     SLIP_ANYWAY,
 };
 
-/* Call the first two after leader_view(). `successor` is the node that replaces `node`, or 0 if it
- * has no id yet. A replacement also revokes the portal on the node's machine. */
+/* These catch a typo that names a healthy machine. Call the first two after leader_view().
+ * `successor` replaces `node`; it is 0 if it has no id yet. A replacement also revokes the portal
+ * on the node's machine. */
 int slip_guard_ending_node(struct leader_search *cluster, uint64_t node, enum slip_answer answer);
 int slip_guard_replacing(
     struct leader_search *cluster, uint64_t node, uint64_t successor, enum slip_answer answer);

@@ -1,5 +1,5 @@
-/* Checks what a pairing would move or end: the node and the portal whose files the machine has, and
- * the members whose place it would take. */
+/* Checks what pairing a machine would move or revoke: the node and the portal whose files are on
+ * the machine, and the members that it would replace or whose address it has. */
 #include "base/time_units.h"
 #include "cli/setup/guard/slip_guard.h"
 #include "cli/setup/member/member.h"
@@ -25,7 +25,7 @@ static const Zhurnal__V1__MemberStatus *member_of(const struct pairing *p, uint6
 
 static int refuse_clone(const struct newcomer *machine, const char *home)
 {
-    /* Through a tunnel, a clone can be called by the name of its original. */
+    /* Prefer the tunnel's address: through a tunnel, a clone may have its original's name. */
     say("%s holds the data of the member at %s. Use an empty machine.",
         machine->via[0] != '\0' ? machine->via : machine->name, home);
     say("never empty the member's own machine. "
@@ -49,7 +49,8 @@ int slip_guard_address(const struct newcomer *machine, const char *home)
     return code;
 }
 
-/* A restore may reuse an old node's id, but its epoch begins after all pairings of that node. */
+/* Whether the node got a certificate after its epoch began. A restored node may reuse an old id,
+ * but its epoch begins after all certificates of that old node were signed. */
 static bool is_certified_in_epoch(
     const struct signed_settings *settings, const Zhurnal__Pairing__V1__Offer *offer)
 {
@@ -65,7 +66,7 @@ static bool is_certified_in_epoch(
     return false;
 }
 
-/* Returns the address at which the machine's data belongs. NULL: any, as after a restore. */
+/* Returns the address of the member whose data the machine has. NULL: any, as after a restore. */
 static const char *find_home(const struct pairing *p)
 {
     const struct district_directory *district = p->district;
@@ -88,7 +89,7 @@ static const char *find_home(const struct pairing *p)
     if (offer->address[0] != '\0') {
         return offer->address;
     }
-    return noted != NULL ? noted->address : NULL; /* An older join sends no address. */
+    return noted != NULL ? noted->address : NULL; /* Old releases of join send no address. */
 }
 
 static bool is_old(const struct pairing *p)
@@ -130,14 +131,15 @@ static int check_data(const struct pairing *p)
         return EXIT_OK;
     }
     const bool takes_second_place = p->plan->replaces != 0 && member->replaces != p->plan->replaces;
-    /* A tunnel may lead to another machine than the address does. With --new-authority, join does
-     * not tell whether the node runs. */
+    /* If the member answers but this machine's node is stopped, the tunnel leads to a clone. With
+     * --new-authority, join does not tell whether the node runs. */
     const bool runs_elsewhere = machine->via[0] != '\0' && !offer->node_runs &&
         offer->new_authority.len == 0 && member_answers(&p->district->cluster, member);
     return takes_second_place || runs_elsewhere ? refuse_clone(machine, member->address) : EXIT_OK;
 }
 
-/* A clone without the journal still has the portal's keys, and would take over its sub-name. */
+/* Refuses a clone that lacks the journal but has the keys of a member's portal. It would take over
+ * that portal's own host name, such as a.NAME. */
 static int check_portal(const struct pairing *p)
 {
     const struct inventory *inventory = &p->district->inventory;
@@ -162,7 +164,7 @@ static int check_place(const struct pairing *p)
     const char *name = p->machine->name;
     for (size_t i = 0; i < p->count; i++) {
         if (newcomer_is_restored(p->district, &p->machines[i])) {
-            return EXIT_OK; /* The restored member leaves its address first. */
+            return EXIT_OK; /* The restored member gives up its old address before others join. */
         }
     }
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {
@@ -189,7 +191,7 @@ static int check_place(const struct pairing *p)
 
 /* ---- a command that is repeated ---- */
 
-/* Returns what the command asks for beyond the first use of the code, or NULL if nothing. */
+/* For a pairing code that was used: returns what the command asks beyond that use, or NULL. */
 static const char *find_difference(
     const struct paired_machine *done, const struct newcomer_plan *plan)
 {

@@ -16,8 +16,8 @@ static int check_not_own(const struct settings_round *round, const struct identi
     return EXIT_REFUSED;
 }
 
-/* The portals of several schools may have one name, with a key each. Only those in use count,
- * because a script that revokes a stolen key must not be stopped by idle ones. */
+/* Refuses if portals of several schools share this name, each with its own key. Only keys in use
+ * count, because idle ones must not stop a script that revokes a stolen key. */
 static int check_one_holder(const struct settings_round *round, const struct identity *named)
 {
     const struct signed_settings *settings = round->district.settings;
@@ -44,7 +44,7 @@ static int check_one_holder(const struct settings_round *round, const struct ide
     return EXIT_OK;
 }
 
-/* This tool cannot call a revoked member any more, even if that member is the leader. */
+/* Refuses to revoke a member: zhurnalctl could not call it any more, even if it is the leader. */
 static int check_no_member(const struct settings_round *round, const struct identity *named)
 {
     uint64_t node;

@@ -14,7 +14,6 @@ static int object(const char *named, const char *other, const char *fault, enum 
 
 /* ---- nodes ---- */
 
-/* Returns what is wrong with the member, or NULL if it is healthy. */
 static const char *fault_of_node(
     struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member)
 {
@@ -25,7 +24,7 @@ static const char *fault_of_node(
     return fault;
 }
 
-/* Ending a node that has no vote yet only cancels its joining. */
+/* Only voters are protected: removing a node that has no vote yet only cancels its joining. */
 static bool is_working_voter(struct leader_search *cluster, uint64_t node)
 {
     const Zhurnal__V1__MemberStatus *member = leader_member(cluster, node);
@@ -38,7 +37,7 @@ static int check_nodes(struct leader_search *cluster, uint64_t node, enum slip_a
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
     for (size_t i = 0; i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
-        /* Skip the node's successor: an earlier attempt at this replacement may be stuck. */
+        /* Skip a member that is replacing `node`: it may be a stuck earlier attempt. */
         const char *fault = member->node != node && member->replaces != node
             ? fault_of_node(cluster, member)
             : NULL;
@@ -57,8 +56,8 @@ int slip_guard_ending_node(struct leader_search *cluster, uint64_t node, enum sl
         : EXIT_OK;
 }
 
-/* If the portal on this node's machine reports, returns the node of a portal that does not.
- * Otherwise 0. A failing address does not count: DNS may only lag behind the last replacement. */
+/* If the portal on this node's machine sends reports, returns a node whose portal sends none, or
+ * else 0. A failing address does not count: DNS may just lag behind the last replacement. */
 static uint64_t find_silent_portal(
     const struct leader_search *cluster, const struct served *served, uint64_t node)
 {
@@ -76,7 +75,8 @@ static uint64_t find_silent_portal(
     return has_working ? failing : 0;
 }
 
-/* A portal may report to any member, so all members must be asked whether it has stopped. */
+/* Objects if this node's portal works and another member's portal is silent. A portal may report to
+ * any member, so all members are asked. */
 static int check_portals_of_members(
     struct leader_search *cluster, uint64_t node, enum slip_answer answer)
 {
@@ -104,7 +104,7 @@ static int check_portals_of_members(
 int slip_guard_replacing(
     struct leader_search *cluster, uint64_t node, uint64_t successor, enum slip_answer answer)
 {
-    /* Once the successor is a member, the leader completes the replacement by itself. */
+    /* No check once the successor is a member: the leader completes the replacement anyway. */
     if (answer == SLIP_ANYWAY || leader_member(cluster, successor) != NULL ||
         !is_working_voter(cluster, node)) {
         return EXIT_OK;

@@ -62,7 +62,8 @@ static const struct signed_setting *item_at(const struct former_search *search, 
         : NULL;
 }
 
-/* Before a new CA has reached the cluster, only the former CA's items list the members. */
+/* Whether the node is not revoked. Before a new CA has reached the cluster, only the former CA's
+ * certificates list the members, so without a connection these count too. */
 static bool is_trusted(const struct former_search *search, const struct signed_setting *item)
 {
     return district_trusts_node(search->district, node_of(item)) ||
@@ -118,8 +119,8 @@ bool former_member_is_certified_at(const struct signed_setting *item, const char
     return false;
 }
 
-/* Only the inventory has ports. It lacks the machines that another copy of the directory has
- * paired, and the new address of a member that has moved. */
+/* How well `name` matches the node. Only the inventory has ports, but it lacks machines that
+ * another copy of the directory has paired, and the new address of a member that has moved. */
 static enum fit fit_of(
     const struct inventory *inventory, const struct signed_setting *item, const char *name)
 {
@@ -155,7 +156,7 @@ bool former_member_may_be(
     return !is_known;
 }
 
-/* Returns whether any former member fits. */
+/* Adds the former members that match `name` exactly as well as `fit`. False: there are none. */
 static bool add_fitting(const struct former_search *search, const char *name, enum fit fit,
     struct former_members *found)
 {

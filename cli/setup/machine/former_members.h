@@ -36,13 +36,11 @@ enum former_match former_members_find(
 bool former_member_may_be(
     const struct district_directory *district, uint64_t node, const char *name);
 
-/* Returns whether this certificate contains the host. */
 bool former_member_is_certified_at(const struct signed_setting *item, const char *host);
 
 /* Adds the former members that are not revoked. */
 void former_members_trusted(const struct former_search *search, struct former_members *found);
 
-/* Returns whether pairing has put a portal on the machine of this node. */
 bool former_member_had_portal(const struct signed_settings *settings, uint64_t node);
 
 /* Printed by each command that revokes a portal, and cannot name its DNS records. */
@@ -50,14 +48,12 @@ bool former_member_had_portal(const struct signed_settings *settings, uint64_t n
     "remove the DNS records that still lead to a revoked portal: browsers may wait for minutes " \
     "there"
 
-/* Returns whether one of the machines that the command pairs has this node. */
 bool former_search_pairs(const struct former_search *search, uint64_t node);
 
 /* Writes the node's address, or else a host of its certificate, into `out`. Returns `out`. */
 const char *former_member_address(
     const struct former_search *search, uint64_t node, char out[ENDPOINT_SIZE]);
 
-/* Returns the node's name for people, in `out`. */
 const char *former_member_name(
     const struct former_search *search, uint64_t node, char out[MACHINE_NAME_SIZE]);
 

@@ -76,7 +76,7 @@ bool newcomer_has_code(const char *text)
     size_t size = strcspn(sign + 1, "@");
     size_t digits = strspn(text, "0123456789abcdefABCDEF");
     bool may_be_id = text + digits == sign && digits < HEX_ID_SIZE;
-    /* After an id, a short text after "=" is an address without a port, and not a code. */
+    /* A code has no colon. After a possible node id, a short text is a host without a port. */
     return memchr(sign + 1, ':', size) == NULL && (!may_be_id || size >= PAIRING_CODE_DIGITS);
 }
 
@@ -134,7 +134,7 @@ int newcomer_parse(struct newcomer *newcomer, const char *const *words, size_t c
     *newcomer = (struct newcomer){.wire.fd = -1};
     arena_init(&newcomer->arena, guard_arena_limit(OFFER_MAX));
     for (*used = 0; *used < count && (*used == 0 || strchr(words[*used], '=') == NULL); (*used)++) {
-        /* A word with a dot is a host whose code was forgotten. */
+        /* Stop at a word with a dot: it is not part of this code, but a host without its own. */
         if (*used > 0 && strchr(words[*used], '.') != NULL && strchr(words[*used], '@') == NULL) {
             break;
         }
@@ -195,7 +195,7 @@ static int dial(const char *host, int port, int *fd, struct error *err)
               port, strerrordesc_np(why == EINPROGRESS ? ETIMEDOUT : why));
 }
 
-/* Checks the machine's key. A thief of the code can answer for the machine, but lacks that key. */
+/* Checks the machine's TLS key against its hash in the code. A thief of the code lacks the key. */
 static int check_pin(struct newcomer *newcomer, struct error *err)
 {
     uint8_t pin[PAIRING_PIN_SIZE];
@@ -311,7 +311,7 @@ static int reach(struct district_directory *district, struct newcomer *newcomer)
     }
     int status = call(newcomer, &err);
     if (record != NULL && (status == STATUS_UNAVAILABLE || status == STATUS_UNAUTHENTICATED)) {
-        return EXIT_OK; /* join has ended, so it has probably got the assignment. */
+        return EXIT_OK; /* join is gone, so the earlier attempt has probably paired it. */
     }
     if (status != STATUS_OK) {
         say("%s: %s", newcomer->name, err.text);

@@ -15,19 +15,19 @@
 
 enum { NEWCOMERS_MAX = ASSIGNMENT_MEMBERS_MAX - 1 };
 
-/* This struct points into itself, so do not move it. */
+/* A machine that waits in `zhurnalctl join`. This struct points into itself, so do not move it. */
 struct newcomer {
     char address[FOUNDING_ADDRESS_SIZE]; /* HOST:PORT */
     char host[FOUNDING_ADDRESS_SIZE];    /* Without brackets. */
     char name[FOUNDING_ADDRESS_SIZE];    /* For people: the address, without the usual port. */
-    char via[FOUNDING_ADDRESS_SIZE];     /* Another address for calling join. Empty: none. */
+    char via[FOUNDING_ADDRESS_SIZE];     /* A tunnel through which to call join. Empty: none. */
     bool has_port;
-    bool has_only_portal; /* The machine gets a new CA, and has no node. */
+    bool has_only_portal; /* While the CA is replaced: the machine has a portal, but no node. */
     bool is_guarded;      /* The machine has passed slip_guard_pairing(). */
     struct pairing_code code;
 
     struct paired_machine *record; /* NULL: the pairing code was not used before. */
-    /* NULL: an earlier command has paired the machine, and there is no connection. */
+    /* What join says about the machine. NULL: it was paired earlier, and is not connected. */
     const Zhurnal__Pairing__V1__Offer *offer;
     struct pairing_wire wire;
     struct buffer public_key; /* The machine's key, proved by the handshake and by the code. */
@@ -35,16 +35,15 @@ struct newcomer {
     struct arena arena;
 };
 
-/* The roles that pairing gives to a machine. */
 struct newcomer_plan {
     bool has_node, founds;
     uint64_t replaces;
     const char *site; /* The host name of the portal. NULL: no portal. */
     uint64_t school;  /* The only school of the portal. 0: all. */
-    bool shares;      /* The machine must get a sub-name. */
-    char letter;      /* The letter of its sub-name. 0: the site is not shared. */
-    unsigned letters; /* The set of all machines' letters. */
-    /* The machines that become nodes by the same command. Their addresses are passed on too. */
+    bool shares;      /* `site` is shared, so the machine needs its own host, such as a.SITE. */
+    char letter;      /* The letter x of the machine's own host x.SITE. 0: `site` is not shared. */
+    unsigned letters; /* The letters of all machines that share `site`, as a bit set. */
+    /* All machines that this command makes nodes. The machine is told their addresses too. */
     const struct newcomer *fellows;
     size_t fellow_count;
 };
@@ -78,7 +77,7 @@ int newcomer_pair(struct district_directory *district, struct newcomer *newcomer
 bool newcomer_is_restored(
     const struct district_directory *district, const struct newcomer *newcomer);
 
-/* Returns the node whose data the machine has, or else the one made by its code. 0: none yet. */
+/* Returns the node whose data the machine has, or else the one its pairing made. 0: none yet. */
 uint64_t newcomer_node(const struct newcomer *newcomer);
 /* Returns whether another member has the machine's address, or is replacing the same node. */
 bool newcomer_displaces(
@@ -88,9 +87,7 @@ int newcomer_make_way(
     struct district_directory *district, const struct newcomer *newcomer, uint64_t replaces);
 int newcomer_enrol(struct district_directory *district, struct newcomer *newcomer, const char *why);
 
-/* Revokes the portals on the machine of this node. */
 int district_revoke_portals(struct district_directory *district, uint64_t node, const char *why);
-/* Revokes the node and the portals on its machine. */
 int district_revoke_machine(struct district_directory *district, uint64_t node, const char *why);
 
 #endif

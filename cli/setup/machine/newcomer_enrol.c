@@ -46,7 +46,7 @@ bool newcomer_is_restored(
         return newcomer->record->node == group->members[0]->node &&
             newcomer->record->state != MACHINE_MEMBER;
     }
-    /* The only member may have a clone. If this is the clone, the cluster answers elsewhere. */
+    /* Compare the address too: a clone has the member's id, but the leader answers elsewhere. */
     return newcomer->offer->node == group->members[0]->node &&
         strcmp(cluster->context.endpoints[cluster->leader], newcomer->address) == 0;
 }
@@ -84,7 +84,7 @@ static int change(struct district_directory *district, Zhurnal__V1__MemberChange
 }
 
 /* Returns a node that has never voted and keeps the newcomer from joining, or 0. A node that has
- * voted is not returned, because it may be alive while a rehearsal uses its address. */
+ * voted is never returned: it may be alive while a test restore uses its address. */
 static uint64_t find_stuck(
     const struct district_directory *district, const struct newcomer *newcomer, uint64_t replaces)
 {

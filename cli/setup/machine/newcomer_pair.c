@@ -13,7 +13,6 @@
 
 enum { RECEIPT_MAX = 64 << 10 };
 
-/* The Assignment message, and all the data that it points to. */
 struct letter {
     Zhurnal__Pairing__V1__Assignment message;
     Zhurnal__Pairing__V1__NodeAssignment node;
@@ -85,8 +84,8 @@ static int make_record(struct district_directory *district, struct newcomer *new
             INVENTORY_MACHINES_MAX);
         return EXIT_REFUSED;
     }
-    /* join still waits, so an earlier attempt has not reached it. The names of that attempt are
-     * kept, because their certificates are in the signed settings. */
+    /* join still waits, so an earlier attempt has not reached the machine. Its node id and portal
+     * name are reused, because their certificates are in the signed settings. */
     newcomer->record = record;
     (void)snprintf(record->address, sizeof record->address, "%s", newcomer->address);
     uint64_t node = offer->node != 0 ? offer->node : record->node;
@@ -96,7 +95,7 @@ static int make_record(struct district_directory *district, struct newcomer *new
     record->replaces = plan->replaces;
     (void)snprintf(record->old_portal, sizeof record->old_portal, "%s",
         identity_name_is_valid(offer->portal) ? offer->portal : "");
-    /* In a repeated command, plan->site may point into this same record. */
+    /* Do not copy a text onto itself: in a repeated command, plan->site may be record->site. */
     if (plan->site != record->site) {
         (void)snprintf(
             record->site, sizeof record->site, "%s", plan->site != NULL ? plan->site : "");
@@ -224,7 +223,7 @@ static int add_portal(
     return code;
 }
 
-/* A district of an earlier release has no log key, and its machines work without one. */
+/* Adds the keys for checkpoints. A district of an earlier release has none, and needs none. */
 static int add_log_keys(struct letter *letter, const struct district_directory *district)
 {
     const char *dir = district->context.tls;
@@ -258,7 +257,7 @@ static int send_letter(struct letter *letter, const struct district_directory *d
     if (list == NULL) {
         return error_no_memory(err);
     }
-    /* The machine may run an older version. It gets the other items in its first exchange. */
+    /* Leave out items that an older release cannot read. The first exchange supplies them. */
     for (size_t i = 0; i < signed_settings_count(settings); i++) {
         if (signed_settings_includes(signed_settings_at(settings, i), false)) {
             list[count++] = (Zhurnal__V1__Order *)&signed_settings_at(settings, i)->message;
@@ -338,7 +337,8 @@ static int deliver(
     return district_save(district);
 }
 
-/* An older join knows no signed settings, and a cluster may have `links` only in its files. */
+/* Whether links are slow. An older join reads no signed settings, and must be told. A cluster may
+ * also have the key `links` only in its configuration files. */
 static bool has_slow_links(const struct district_directory *district)
 {
     const struct signed_setting *set =
@@ -381,7 +381,7 @@ static int assign(struct district_directory *district, struct newcomer *newcomer
 
 /* ---- what the machine was before ---- */
 
-/* Revokes an earlier portal if the new one has taken its place, or if its machine was emptied. */
+/* Revokes an earlier portal if `new` replaces it, or if its machine was emptied and paired anew. */
 static int retire_portal(struct district_directory *district, struct paired_machine *old,
     const struct paired_machine *new)
 {
@@ -403,11 +403,11 @@ static int retire_portal(struct district_directory *district, struct paired_mach
         old->beside = new->node;
         return EXIT_OK;
     }
-    /* Two portals behind NAT may share an address, but two nodes cannot. */
+    /* An equal address proves a replacement only for nodes: portals behind NAT may share one. */
     if (!is_there && (node == 0 || new->node == 0)) {
         return EXIT_OK;
     }
-    /* Another node's portal is revoked with that node: a rehearsal may just use its address. */
+    /* Keep the portal of a trusted node: a test restore may merely be using its address. */
     if (!is_there && node != new->node &&district_trusts_node(district, node)) {
         return EXIT_OK;
     }

@@ -22,7 +22,7 @@ int member_find(const struct leader_search *cluster, const char *text, uint64_t 
         return EXIT_OK;
     }
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {
-        /* A node that comes to replace another one may have the same address. */
+        /* If a member and its replacement have the same address, choose the old member. */
         const Zhurnal__V1__MemberStatus *replaced =
             leader_member(cluster, group->members[i]->replaces);
         if (member_is_at(group->members[i]->address, text) &&

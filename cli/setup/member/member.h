@@ -31,7 +31,7 @@ void member_say_configured(const struct leader_search *cluster, uint64_t node, c
  * previous change. Returns the exit code. */
 int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMemberRequest *request);
 
-/* For a change that was recorded before: prints that this --why is not recorded. */
+/* For a change that is in the log already: prints that the new --why text is not recorded. */
 void member_say_repeated(const char *why);
 
 /* Finds a node by its id, or by the host or address of a member that leader_view() has found.
