@@ -11,7 +11,8 @@
 
 /* ---- which member ---- */
 
-/* In a repeated command the old member may be gone, or the new member may have its address. */
+/* Sets *node to the member that is to be replaced, which `text` names. If the command is repeated,
+ * that member may be gone already, or the new member may have its address. */
 static int find_replaced(const struct district_directory *district, const struct newcomer *machine,
     const char *text, uint64_t *node)
 {
@@ -107,7 +108,7 @@ int member_admit_machine(struct district_directory *district, struct newcomer *m
     struct newcomer_plan plan = {.replaces = replaces};
     const char *old_portal = inherit_portal(district, &plan);
     int code = check_voters(&district->cluster, replaces);
-    /* This frees the sub-name that an earlier attempt has taken. */
+    /* Remove the nodes of earlier attempts first, which frees the host name that one has taken. */
     code = code == EXIT_OK ? newcomer_make_way(district, machine, replaces) : code;
     code = code == EXIT_OK ? member_plan_machine(district, machine, replaces, &plan) : code;
     if (code == EXIT_OK && plan.replaces != 0) {

@@ -11,7 +11,7 @@
 int member_plan_machine(const struct district_directory *district, const struct newcomer *machine,
     uint64_t replaces, struct newcomer_plan *plan);
 
-/* Carries out the plan for a machine that has passed slip_guard_pairing(). Returns an exit code. */
+/* Adds the machine's node. It must have passed slip_guard_pairing(). Returns an exit code. */
 int member_admit_machine(struct district_directory *district, struct newcomer *machine,
     uint64_t replaces, const char *why);
 

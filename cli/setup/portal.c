@@ -18,7 +18,7 @@
 
 /* ---- portal list and remove ---- */
 
-/* Both commands use what the cluster knows, never the inventory. Each returns the exit code. */
+/* `list` and `remove` rely on the cluster, not on the local inventory. They return exit codes. */
 
 enum { SCHOOLS_MAX = 1024 };
 
@@ -48,7 +48,7 @@ static int compare(const void *left, const void *right)
                                                       : strcmp(a->name, b->name);
 }
 
-/* Call settings_round_close() in every case. */
+/* Asks the nodes for the portals, into `served`. Always call settings_round_close() afterwards. */
 static int ask(const struct context *context, bool must_sign)
 {
     bool is_told = false;
@@ -57,7 +57,7 @@ static int ask(const struct context *context, bool must_sign)
         return code;
     }
     if (asked.is_online) {
-        settings_round_ask_again(&asked); /* The nodes may have got new signed items. */
+        settings_round_ask_again(&asked); /* Opening may have given the nodes new settings. */
     }
     for (unsigned i = 0; i < asked.context.endpoint_count; i++) {
         is_told = is_told || (asked.status[i] != NULL && asked.status[i]->orders != NULL);
@@ -158,7 +158,8 @@ static bool has_living_portal(uint64_t school)
     return false;
 }
 
-/* A revoked portal stays listed while one of its schools has no other: `check` asks for it. */
+/* Whether the portal has ended, and need not be listed. A revoked one stays listed while one of its
+ * schools has no other portal, because `check` still expects it. */
 static bool is_history(const struct served_portal *portal)
 {
     for (uint64_t id = 0;
@@ -205,7 +206,7 @@ static bool is_other(const struct served_portal *portal, const char *name)
     return strcmp(portal->name, name) != 0 && !served_has_ended(portal);
 }
 
-/* A failing portal does not count as a substitute for one that works. */
+/* Whether no other portal can serve the school instead. A failing one cannot replace a good one. */
 static bool is_last(const struct served_portal *portal, uint64_t school)
 {
     for (size_t i = 0; i < served.count; i++) {
@@ -359,7 +360,7 @@ static bool is_at(const struct served_portal *portal, const char *text)
         is = is ||
             (group->members[i]->node == node && member_is_at(group->members[i]->address, text));
     }
-    /* Only the inventory knows a machine that has no node, or whose node is removed. */
+    /* Fall back on the local list of paired machines: only it has those without a member node. */
     for (size_t i = 0; group == NULL && i < paired.machine_count; i++) {
         is = is ||
             (strcmp(paired.machines[i].portal, portal->name) == 0 &&

@@ -28,7 +28,7 @@ static struct {
 
 /* ---- the command line ---- */
 
-/* A list that is truncated here is too long anyway, so the later check refuses it. */
+/* Joins the addresses. Truncation is harmless: a later check refuses a list of that length. */
 static const char *join_addresses(int count, char **addresses)
 {
     for (int i = 0; i < count; i++) {
@@ -70,7 +70,7 @@ static int read_operands(int argc, char **argv)
     return EXIT_WRONG_USE;
 }
 
-/* A file replaces the whole setting, and portals drop the notifications of a removed channel. */
+/* Refuses a mail file that omits a channel in use: portals would drop its notifications. */
 static int check_replacement(
     const struct mail_setting *mail, const uint8_t key[KEYS_KEY_SIZE], struct error *err)
 {
@@ -191,7 +191,7 @@ static json_t *channels_of(enum setting_id id)
     return channels;
 }
 
-/* Anybody with portal.key can read the addresses anyway. NULL: this directory cannot open them. */
+/* Lists the admin addresses, which any holder of portal.key can read. NULL: cannot decrypt. */
 static json_t *addresses_of(enum setting_id id)
 {
     char addresses[MAIL_SETTING_VALUE_SIZE];
@@ -272,7 +272,7 @@ static int show(uint64_t epoch)
 
 /* ---- changing ---- */
 
-/* A node that has not answered may have a later setting, so then no value counts as in force. */
+/* Whether the value is set already. False if a node has not answered: it may have a later one. */
 static bool holds_already(void)
 {
     const struct signed_setting *item = settings_held(set.round.district.settings, set.id);
@@ -318,7 +318,7 @@ static int carry_out(void)
             "Nothing is changed: see zhurnalctl status");
         return EXIT_UNREACHABLE;
     }
-    const uint64_t epoch = status->epoch; /* Copy it, because a change frees the status. */
+    const uint64_t epoch = status->epoch; /* A copy, because change() frees `status`. */
     for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
         set.is_on_by_default[id] = health_requires_by_default(status->orders, id);
     }

@@ -29,10 +29,10 @@ static struct setup {
     struct district_directory district;
     struct newcomer machines[NEWCOMERS_MAX];
     size_t count;
-    struct newcomer *first; /* Paired before the cluster could be called, or NULL. */
+    struct newcomer *first; /* The machine that is paired before the cluster runs, or NULL. */
     struct takeover takeover;
     struct lost_machines lost;
-    struct later_state later; /* Evidence of a state after the restored data. */
+    struct later_state later; /* Evidence that the journal went on after the restored data. */
 } setup;
 
 /* ---- the command line ---- */
@@ -122,7 +122,7 @@ static struct newcomer_plan plan_of(const struct newcomer *machine)
         .fellows = setup.machines,
         .fellow_count = setup.count};
     takeover_plan(&setup.takeover, machine, &plan);
-    /* Under a new CA a machine keeps its sub-name, even without --name. */
+    /* A machine that moves to a new CA keeps its own host name (a.NAME), even without --name. */
     const bool keeps_sub_name = machine->offer != NULL && machine->offer->new_authority.len > 0 &&
         machine->offer->own_sub_name[0] != '\0';
     plan.shares = plan.site != NULL && plan.school == 0 && (setup.name != NULL || keeps_sub_name);
@@ -168,8 +168,8 @@ static int guard(void)
 
 /* ---- the first node ---- */
 
-/* Each machine gets this setting with the signed settings. The directory may be old, so this runs
- * once more when the directory has the cluster's settings. */
+/* Signs the setting `links`, which machines get with the other signed settings. Our directory may
+ * be old, so this is called again after the directory has got the cluster's settings. */
 static int set_links(void)
 {
     struct district_settings *settings = &setup.district.settings;
@@ -183,7 +183,7 @@ static int set_links(void)
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
-/* After this, `check` warns of each unproven requirement: see require_address in `set --help`. */
+/* Turns on the require_* settings (see `set --help`): `check` then warns of each unproven one. */
 static int sign_requirements(uint64_t epoch)
 {
     struct district_settings *settings = &setup.district.settings;
@@ -193,7 +193,7 @@ static int sign_requirements(uint64_t epoch)
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
-/* Data of the first epoch was never restored, and may be of an earlier release, so it is exempt. */
+/* Signs the requirements, except in the first epoch: not restored, and maybe of an old release. */
 static int require_after_restore(uint64_t epoch)
 {
     return epoch > MEMBERS_FIRST_EPOCH ? sign_requirements(epoch) : EXIT_OK;
@@ -239,7 +239,7 @@ static int check_name(void)
     return code;
 }
 
-/* A machine may have created the cluster even if its receipt never arrived. */
+/* Finds the machine that creates the cluster. One may have done so, though its reply was lost. */
 static struct newcomer *find_founder(void)
 {
     for (struct newcomer *machine = setup.machines; machine < setup.machines + setup.count;
@@ -278,7 +278,7 @@ static bool is_named(const char *address)
     return false;
 }
 
-/* The addresses at which join waits are not asked for a node. */
+/* Looks for a running node at the known endpoints, except at those where `join` is waiting. */
 static struct living_node find_living(void)
 {
     const struct context *known = &setup.district.context;
@@ -324,7 +324,7 @@ static int pair_members(void)
     return code;
 }
 
-/* The data may be left from an old rehearsal. Its epoch shows when it was restored. */
+/* Asks to confirm restored data, which may be from an old test restore. Its epoch gives its age. */
 static int confirm_restored(const struct newcomer *restored)
 {
     const Zhurnal__Pairing__V1__Offer *offer = restored->offer;
@@ -350,7 +350,7 @@ static int confirm_restored(const struct newcomer *restored)
     return EXIT_REFUSED;
 }
 
-/* For a cluster that was created before. A machine with restored data comes first. */
+/* Continues the setup of an existing cluster. A machine with restored data is paired first. */
 static int resume(void)
 {
     struct newcomer *restored = NULL;
@@ -373,7 +373,7 @@ static int resume(void)
             "otherwise two clusters accept writes. If this is a rehearsal, leave them running, and "
             "rehearse on a network that does not reach them",
             restored->name, living.address);
-        present_nodes_find(&setup.district.context, true); /* Lists them all, for --lost. */
+        present_nodes_find(&setup.district.context, true); /* Prints the old nodes, for --lost. */
         return EXIT_REFUSED;
     }
     if (living.epoch != 0) {
@@ -410,8 +410,8 @@ static int connect_and_check(void)
     return code == EXIT_OK ? check_name() : code;
 }
 
-/* The restored node may still have the address of another new machine, and it moves only while it
- * is the only member. An earlier command may have paired it. */
+/* Enrols the restored node before the others: it may still have another new machine's address, and
+ * can change that only while it is the only member. An earlier command may have paired it. */
 static int enrol_first(void)
 {
     struct district_directory *district = &setup.district;
@@ -543,8 +543,8 @@ static bool has_school(const Zhurnal__V1__SchoolsStatus *all, uint64_t school)
     return false;
 }
 
-/* confirm_restored() does not know the schools after a recovery, or if an older version has
- * restored the data or runs join. The running node always reports its schools, so check again. */
+/* Warns of certified schools that the running node lacks. confirm_restored() cannot check that
+ * after a recovery, or if an older version has restored the data or runs join. */
 static void warn_of_lost_schools(void)
 {
     const Zhurnal__V1__StatusResponse *status = setup.district.cluster.status;
@@ -580,7 +580,7 @@ static int set_up(void)
         code = takeover_begin(&setup.takeover, district, setup.machines, setup.count);
     }
     if (code == EXIT_OK && (is_new || setup.takeover.has_begun)) {
-        code = guard(); /* The next steps sign before the cluster can be asked. */
+        code = guard(); /* Check now: the next steps sign before the cluster can be asked. */
     }
     code = code == EXIT_OK ? takeover_sign(&setup.takeover) : code;
     code = code == EXIT_OK ? check_name() : code;
@@ -593,7 +593,7 @@ static int set_up(void)
     code = code == EXIT_OK ? connect_and_check() : code;
     code = code == EXIT_OK ? lost_machines_name_epoch(district, NULL) : code;
     if (code == EXIT_OK) {
-        /* A new backup.key would not open the backups of nodes that name a recipient themselves. */
+        /* Make no backup.key if the nodes name their own key: it would not open their backups. */
         code = district_encrypt(district, !district->cluster.status->backup_encrypted);
     }
     code = code == EXIT_OK ? set_links() : code;

@@ -333,7 +333,6 @@ static void show_missing(const struct erasures *erasures, const Zhurnal__V1__Era
     }
 }
 
-/* Prints a table, then the members that have not finished erasing, and what to do. */
 static int erasures_show(const struct erasures *erasures)
 {
     const Zhurnal__V1__Erasure *newest = NULL;
@@ -477,7 +476,6 @@ static void print_sheet(const Zhurnal__V1__ActSheet *sheet)
     print_wrapped(0, sheet->footer, "");
 }
 
-/* Prints the erasure record and its extract from the log, as plain text. */
 static int erasures_show_record(const Zhurnal__V1__GetActResponse *erasure_record)
 {
     for (size_t i = 0; i < erasure_record->n_sheets; i++) {
@@ -515,7 +513,7 @@ static int call(const ProtobufCMessage *request, const void **reply)
 {
     struct rpc_answer answer;
     enum grpc_code code = session_call(&own.session, request, &answer);
-    /* The node asks a front end to name a person, and this command has no option for that. */
+    /* Reword the error for a front end's certificate: it needs a person, which no option gives. */
     const bool is_frontend =
         code == GRPC_INVALID_ARGUMENT && strstr(answer.sentence, "actor.person") != NULL;
     const char *sentence = is_frontend
@@ -602,8 +600,8 @@ static void ask_members(void)
     own.found.node_count = asked;
 }
 
-/* The scrubbed indexes say nothing about the erasure records of an older epoch, so the list must
- * come from the newest epoch. */
+/* Chooses the node with the newest epoch and index for reading the list. The members report how far
+ * they have erased as an index, which says nothing about records of an older epoch. */
 static void choose_endpoint(void)
 {
     const Zhurnal__V1__StatusResponse *best = NULL;

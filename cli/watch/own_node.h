@@ -16,7 +16,7 @@ bool own_node_read(struct context *context, const char *config);
  * read. Otherwise it returns false, and prints nothing. */
 bool own_node_read_if_of(struct context *context, const char *config, const char *data);
 
-/* Returns whether no option gives a certificate, and OWN_NODE_CONFIG's node is set up. */
+/* Whether to use this machine's node: no option gives a certificate, and that node is set up. */
 bool own_node_is_meant(const struct context *context);
 
 /* For read-only commands: calls own_node_read() if own_node_is_meant(). */

@@ -47,7 +47,7 @@ static int exit_code(const struct survey *survey)
     return good ? EXIT_OK : EXIT_REFUSED;
 }
 
-/* On a node's machine, the address called names no machine, so the member's address is shown. */
+/* Returns the address to show. For the local node, that is its address as a cluster member. */
 static const char *endpoint_of(const struct survey *survey, const struct health_node *node)
 {
     const Zhurnal__V1__GroupStatus *group = node->status->groups[0];

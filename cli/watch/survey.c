@@ -29,7 +29,7 @@ static void ask_one(struct survey *survey, unsigned i)
 static void ask_all(struct survey *survey)
 {
     const struct cli_session *session = &survey->session;
-    unsigned hurried = 0; /* How many nodes were asked before one reported slow links. */
+    unsigned hurried = 0; /* Nodes asked with the short timeout, before slow links were known. */
     for (unsigned i = 0; i < session->context->endpoint_count; i++) {
         hurried += !session->slow_links;
         ask_one(survey, i);
@@ -69,7 +69,7 @@ static void ask(struct survey *survey, const struct survey_patience *patience)
         committed = committed != 0 ? committed : health_committed(survey->nodes, count);
         health_check(
             &survey->health, survey->nodes, count, committed, (int64_t)time(NULL) * MS_IN_S);
-        /* The first round may have waited long for a silent node, while the others went on. */
+        /* Ask again if a node seems behind: others may have gone on while we waited for one. */
         bool is_uncertain = first && survey->health.behind > 0;
         if (!is_uncertain && !is_pending(survey, patience, steady_clock_ms() - begun_ms)) {
             health_advise(&survey->health, survey->nodes, count);

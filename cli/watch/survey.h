@@ -32,7 +32,7 @@ int survey_take(struct survey *survey, const struct context *context, const char
     const struct survey_patience *patience);
 void survey_end(struct survey *survey);
 
-/* Writes a row of findings.def in the survey's language, between two texts. */
+/* Writes `before`, the finding's text from findings.def in the survey's language, and `after`. */
 void survey_write(const struct survey *survey, const char *before, const struct finding *finding,
     const char *after, FILE *out);
 struct detail survey_host(const struct survey *survey, uint64_t node);

@@ -29,7 +29,7 @@ static int add_host(
         if (!is_usable(district->settings, item, node, now_s)) {
             continue;
         }
-        /* The set grows here. That only moves items to later positions, so none is missed. */
+        /* The loop adds to the settings it reads. Items only move later, so none is skipped. */
         struct buffer pem = {0};
         status = authority_certify_host(
             district->authority, signed_setting_der(item), host, now_s, &pem, err);

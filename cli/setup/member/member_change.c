@@ -21,8 +21,8 @@ static bool is_done(
             leader_member(cluster, request->replaces) == NULL);
 }
 
-/* ChangeMember has no verdict. But these codes show that the leader has compared the change with
- * the newest membership, which a successful earlier attempt would have changed. */
+/* Whether the code shows that the leader refused the change after comparing it with the newest
+ * membership. That membership would include the effect of a successful earlier attempt. */
 static bool is_validated(enum grpc_code code)
 {
     return code == GRPC_INVALID_ARGUMENT || code == GRPC_NOT_FOUND || code == GRPC_ALREADY_EXISTS ||

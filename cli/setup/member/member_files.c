@@ -21,7 +21,7 @@ struct leaving {
     uint64_t node;
     const char *name;
     bool is_replaced;
-    uint64_t index; /* All uploads before the command have at most this index. */
+    uint64_t index; /* The committed index when the command began. It covers all earlier uploads. */
 };
 
 /* The result of one poll of the voters that remain. */
@@ -146,7 +146,7 @@ static int await_files(
     for (size_t i = 0; member != NULL && i < group->n_members; i++) {
         voters += group->members[i]->voter != 0;
     }
-    /* The leader refuses to remove one of the last voters, and says why. */
+    /* No need to wait for one of the last voters: the leader refuses to remove it, and says why. */
     if (member == NULL || !member->voter || voters <= MEMBERS_VOTERS_MIN ||
         group->level < LEVEL_OF_PROMISES || leader_member(cluster, successor) != NULL) {
         return EXIT_OK;
@@ -162,7 +162,7 @@ static int await_files(
     if (is_alive(&l, member->address)) {
         return await_copies(&l);
     }
-    /* Nobody can fetch from a dead member, so waiting would save no file. */
+    /* Only warn: nobody can fetch files from a dead member, so waiting would save none. */
     if (!is_safe(count_voters(&l, true))) {
         say("%s does not answer, and may have copies that the others lack. Keep its data directory "
             "until zhurnalctl status says that all is well",

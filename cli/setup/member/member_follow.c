@@ -36,7 +36,7 @@ static void print_progress(const struct member_following *f, bool last)
     }
     printf("%s%s joins, copies the log: %" PRIu64 " of %" PRIu64, f->terminal ? "\r" : "", f->name,
         f->copied, f->total);
-    if (f->rate >= 1) { /* The rate of a short copy is meaningless. */
+    if (f->rate >= 1) { /* A very short copy gives no useful rate, so none is shown. */
         printf(" (%.0f MB/s)", f->rate);
     }
     printf("%s%s", f->terminal ? "\033[K" : "", last ? "\n" : "");
@@ -147,7 +147,7 @@ void member_explain_wait(const struct member_following *f, const Zhurnal__V1__Me
 
 /* ---- the end ---- */
 
-/* Asks the node itself, because an earlier command may have added it, and it may have failed. */
+/* Whether the new node answers. An earlier command may have added it, and it may have failed. */
 static bool answers(const struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     struct rpc_answer answer;
@@ -172,7 +172,7 @@ static int end(struct member_following *f)
         printf("%s", f->terminal ? "\r\033[K" : "");
         return EXIT_OK;
     }
-    /* A short log is copied before the first poll. */
+    /* Show the copy as complete: a short log may be copied before any poll sees the progress. */
     f->copied = f->total = group->committed_index;
     print_progress(f, true);
     printf("%s votes", f->name);
@@ -216,7 +216,7 @@ static int check_progress(struct member_following *f)
         return fetches_files(f, member) ? GOES_ON : end(f);
     }
     if (is_done && !f->is_paired) {
-        /* A new node with a short log votes at once, and may be too busy for the first poll. */
+        /* Do not call the node dead yet: with a short log it votes at once, and may be busy. */
         return steady_clock_ms() - f->begun_ms < HINT_MS ? GOES_ON : refuse_dead(f, member);
     }
     poll_new_node(f, member);
@@ -248,7 +248,7 @@ int member_follow(struct leader_search *cluster, uint64_t node, uint64_t replace
 {
     char name[MACHINE_NAME_SIZE], replaced_name[MACHINE_NAME_SIZE];
     struct member_following f = {.cluster = cluster, .node = node, .replaced = replaced};
-    /* The last poll was before the change. The next one may no longer show the replaced node. */
+    /* Name the replaced node from the old status: the next poll may no longer list that node. */
     f.replaced_name = leader_name(cluster, replaced, replaced_name);
     (void)leader_view(cluster);
     f.name = leader_name(cluster, node, name);

@@ -12,12 +12,12 @@ struct member_following {
     bool is_paired;
     bool terminal;
     uint64_t begun_ms, moved_ms, explain_ms;
-    /* The fields below describe the new node's progress, at first and now. */
+    /* The fields below track how far the new node has come since it first answered. */
     bool seen, hinted, fetches;
     uint64_t first_bytes, seen_ms;
     uint64_t copied, total;
     double rate;           /* In MB/s. */
-    unsigned silent_polls; /* Missed in a row since it became a voter. It may only be busy. */
+    unsigned silent_polls; /* Polls in a row that the new voter missed. It may only be busy. */
     uint32_t files_left;   /* How many homework files it lacked at the last poll. */
 };
 

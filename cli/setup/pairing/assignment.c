@@ -116,7 +116,8 @@ static bool has_valid_keys(const Zhurnal__Pairing__V1__PortalAssignment *portal)
     return valid;
 }
 
-/* Each sub-name must be a letter before the name, so no other host gets cookies or challenges. */
+/* Whether each machine's own host name is a letter and a dot before the portal's name, such as
+ * a.journal.example. Otherwise a foreign host could get cookies or ACME challenges. */
 static bool has_valid_sub_names(const Zhurnal__Pairing__V1__PortalAssignment *portal)
 {
     char before = '\0';

@@ -18,7 +18,7 @@ enum {
     ASSIGNMENT_SCHOOL_KEYS_MAX = 64,
 };
 
-/* This struct points into itself, so do not move it. */
+/* The decoded and checked message. It has pointers into itself, so do not move it. */
 struct assignment {
     const Zhurnal__Pairing__V1__Assignment *message;
     struct signed_settings *settings; /* Verified. They include the CA and both certificates. */

@@ -5,7 +5,7 @@
 #include "rpc/certs/signer.h"
 #include "storage/founding.h"
 
-/* Neither a certificate nor a signed setting begins with this prefix. */
+/* The prefix keeps this hash apart from those of certificates and signed settings. */
 static void hash_request(
     const uint8_t box_key[SEALED_BOX_KEY_SIZE], struct bytes machine_key, uint8_t *hash)
 {
@@ -42,7 +42,7 @@ int holdings_ask(struct holdings_asking *asking, const struct authority *authori
     return status;
 }
 
-/* An empty key is valid, because a portal may have lost its key. */
+/* Checks a machine's answer. Its portal's key may be empty, as the portal may have lost it. */
 static bool is_valid(const Zhurnal__Pairing__V1__Holdings *holdings)
 {
     const Zhurnal__Pairing__V1__PortalAssignment *portal = holdings->portal;

@@ -13,7 +13,8 @@
 
 /* ---- the administrator's side ---- */
 
-/* This struct points into itself, so do not move it. Always call holdings_asking_deinit(). */
+/* A request for a machine's keys. It points into itself, so do not move it. Always call
+ * holdings_asking_deinit(). */
 struct holdings_asking {
     Zhurnal__Pairing__V1__Assignment message; /* The message to send. */
     /* The fields below are private. */
@@ -22,7 +23,7 @@ struct holdings_asking {
     struct sealed_box_keys box;
 };
 
-/* machine_key is the public key that the handshake has proved. */
+/* Builds the signed request. machine_key is the machine's public key from the TLS handshake. */
 int holdings_ask(struct holdings_asking *asking, const struct authority *authority,
     struct bytes machine_key, struct error *err);
 /* Decrypts and checks the answer. *holdings is allocated in the arena. */
@@ -35,7 +36,7 @@ void holdings_asking_deinit(struct holdings_asking *asking);
 /* Returns STATUS_DENIED unless the CA's certificate, in DER, has the fingerprint of the offer. */
 int holdings_check_authority(
     struct bytes authority, const Zhurnal__Pairing__V1__Offer *offer, struct error *err);
-/* Checks a request's CA in the same way, and that this CA has signed it for this machine. */
+/* Checks that the request's CA has the offer's fingerprint, and signed it for this machine. */
 int holdings_check_request(const Zhurnal__Pairing__V1__Assignment *message,
     const Zhurnal__Pairing__V1__Offer *offer, struct bytes machine_key, struct error *err);
 /* Appends the encrypted answer to `sealed`. The request must have passed the check above. */

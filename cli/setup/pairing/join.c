@@ -27,7 +27,7 @@ static struct join {
     struct join_machine machine;
     Zhurnal__Pairing__V1__Offer offer;
     struct tls_context *context;
-    int listener; /* -1: the code is used up. */
+    int listener; /* The listening socket. -1: the pairing code is used up. */
     char listen[ENDPOINT_SIZE];
 } join = {.offer = ZHURNAL__PAIRING__V1__OFFER__INIT, .listener = -1};
 
@@ -113,7 +113,7 @@ static int prepare(const struct context *context, struct error *err)
     if (join.new_authority != NULL) {
         join.offer.new_authority =
             (ProtobufCBinaryData){.data = join.fingerprint, .len = FINGERPRINT_SIZE};
-        join.offer.node_runs = false; /* The node will be stopped, and get a certificate. */
+        join.offer.node_runs = false; /* join will stop the node, to give it a new certificate. */
     }
     if (status == STATUS_OK) {
         status = make_keys(&code, err);
@@ -140,7 +140,8 @@ static int prepare(const struct context *context, struct error *err)
 
 /* ---- the portal's port ---- */
 
-/* With --no-start, somebody else starts the portal, so join cannot see whether it runs. */
+/* Whether this machine's portal is configured for `port` and is running. With --no-start, somebody
+ * else starts the portal, so join cannot check that it runs. */
 static bool is_own_port(const struct join_machine *machine, int port)
 {
     char host[ENDPOINT_SIZE];
@@ -175,7 +176,8 @@ static int check_portal_port(const struct join_machine *machine, struct error *e
     return STATUS_OK;
 }
 
-/* A portal keeps its loopback port. With --dir, several portals of one name share a computer. */
+/* Keeps the loopback port of an existing portal. Otherwise, with --dir, it looks for a free port,
+ * because several portals of one name may then run on one computer. */
 static void choose_portal_port(struct join_machine *machine)
 {
     char *chosen = machine->chosen_listen;
@@ -293,7 +295,7 @@ static int carry_out(const struct assignment *assignment, struct error *err)
     return status;
 }
 
-/* With the cluster's id, the administrator can see that nobody else has paired the machine. */
+/* Prints the result. The cluster's id lets the administrator see that no stranger has paired it. */
 static void report(const struct assignment *assignment, bool json)
 {
     char cluster[2 * UUID_SIZE + 1];
@@ -332,7 +334,7 @@ static void send_receipt(struct join_door *door, const char *failure)
     (void)pairing_wire_send_message(&door->wire, &receipt.base, NULL);
 }
 
-/* Answers a request for the holdings. Returns false if the message is no such request. */
+/* Answers a new CA's request for this machine's keys. False: the message is no such request. */
 static bool hand_back(struct join_door *door, struct bytes encoded)
 {
     Zhurnal__Pairing__V1__Receipt receipt = ZHURNAL__PAIRING__V1__RECEIPT__INIT;

@@ -89,7 +89,7 @@ int join_authority_prepare(
         {"portal", "key", portal->keys, "/portal.key"}, {0}};
     char site[SITE_NAME_SIZE];
     uint64_t school;
-    /* The package may have installed an example configuration, which no program has used. */
+    /* Require ca.pem too: the package may have installed an example configuration, never used. */
     char authority[CLI_PATH_SIZE];
     (void)snprintf(authority, sizeof authority, "%s/ca.pem", node->keys);
     node->keeps_config =
@@ -145,8 +145,8 @@ struct rekeying {
     struct error *err;
 };
 
-/* The configuration is kept, and still names the school's key file. So this writes into that file
- * the key that is derived from the district's key. */
+/* If `name` is a school's key file, writes into it the school's key as derived from the district's
+ * key. The file is needed because the portal's configuration is kept, and still names it. */
 static bool replace_school_key(void *arg, const char *name)
 {
     struct rekeying *r = arg;

@@ -1,5 +1,5 @@
-/* zhurnalctl join --new-authority: the machine returns its keys and data, and leaves its former CA.
- * Its configuration files and the file of its web server are not changed. Threads: one. */
+/* zhurnalctl join --new-authority: the machine sends its keys and cluster data to a new CA, and
+ * leaves the former CA. Its own and its web server's configuration stay unchanged. Threads: one. */
 #ifndef CLI_SETUP_PAIRING_JOIN_AUTHORITY_H
 #define CLI_SETUP_PAIRING_JOIN_AUTHORITY_H
 
@@ -12,12 +12,12 @@
  * files that join writes. */
 int join_authority_prepare(
     struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer, struct error *err);
-/* With --new-authority, this replaces the check of which CA the machine belongs to. */
+/* Checks that the assignment may move the machine to a new CA. Replaces the usual CA check. */
 int join_authority_admit(const struct join_machine *machine,
     const Zhurnal__Pairing__V1__Offer *offer, const struct assignment *assignment,
     struct error *err);
-/* Call this before the new files are written. After it, no node starts without the new recipient of
- * backups, even if the power fails. */
+/* Stops the programs, and detaches them from the former CA. Call it before writing the new files.
+ * After it, no node starts without the new public key for backups, even if the power fails. */
 int join_authority_leave(
     struct join_machine *machine, const struct assignment *assignment, struct error *err);
 
@@ -29,8 +29,8 @@ uint64_t join_authority_school_of(const char *name);
 
 /* ---- join_holdings.c ---- */
 
-/* Appends the answer to a message that has a HoldingsRequest. It changes nothing, but a node that
- * runs is stopped while its log is read. */
+/* Appends to `sealed` the encrypted answer to the message's HoldingsRequest: the machine's keys and
+ * cluster data. It changes nothing, but a running node is stopped while its log is read. */
 int join_holdings(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
     const Zhurnal__Pairing__V1__Assignment *message, struct buffer *sealed, struct error *err);
 

@@ -12,7 +12,8 @@
 
 /* ---- the Caddyfile of a machine that shares its name with others ---- */
 
-/* Simultaneous challenges share caddy's round robin, so one round may miss the right machine. */
+/* How often caddy tries each other machine for an ACME challenge. Once may not be enough:
+ * challenges that come at the same time share one round robin, so each may skip a machine. */
 enum { ROUNDS = 5 };
 
 static void add_challenges(
@@ -52,8 +53,8 @@ static void add_challenges(
         ROUNDS * (portal->n_sub_names - 1), portal->name);
 }
 
-/* Debian's caddy 2.6 registers an account for each name at the same moment. Accounts with the same
- * e-mail address share their files, which then get damaged, and no certificate is ever issued. */
+/* Gives each name its own e-mail address. Debian's caddy 2.6 registers all ACME accounts at once;
+ * those with one address share and damage their files, and no certificate is ever issued. */
 static void add_site(struct buffer *text, const char *name, const char *listen)
 {
     text_buffer_add(text, "\n%s {\n", name);
@@ -137,7 +138,7 @@ static bool is_ours(struct bytes file)
     return same;
 }
 
-/* Returns whether the Caddyfile is still Debian's own. dpkg lists a package's changed files. */
+/* Whether the Caddyfile is still as Debian ships it: `dpkg --verify` lists changed files. */
 static bool is_debians(void)
 {
     struct buffer listed = {0};
@@ -204,7 +205,8 @@ static bool bind_to_portal(void)
     return false;
 }
 
-/* If the Caddyfile was changed by hand, its other sites must not depend on the portal. */
+/* Makes caddy's systemd unit depend on the portal's, or removes that dependency. A Caddyfile that
+ * was changed by hand may have other sites, which must not depend on the portal. */
 static void set_binding(struct join_machine *machine, bool is_bound)
 {
     bool has_changed = is_bound;
@@ -221,7 +223,7 @@ static void set_binding(struct join_machine *machine, bool is_bound)
     }
 }
 
-/* The portal's unit may be starting caddy with the old file. `systemctl start` waits for that. */
+/* `start` waits for a start with the old Caddyfile, which the portal's unit may have begun. */
 static bool reload(void)
 {
     (void)join_run((const char *[]){"systemctl", "start", "caddy", NULL}, NULL);

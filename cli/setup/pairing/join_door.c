@@ -37,7 +37,7 @@ static int listen_at(const char *host, int *port, int *listener)
     if (fd < 0) {
         return errno;
     }
-    /* The node takes this port while the administrator's connection is still open. */
+    /* Let the node bind this port later, while the administrator's connection is still open. */
     (void)setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
     if (!is_v4) {
         (void)setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &no, sizeof no);
@@ -88,7 +88,7 @@ static bool drop_rights(void)
     const struct rlimit none = {0};
     if (geteuid() == 0 && (setgroups(0, NULL) != 0 || setgid(NOBODY) != 0 || setuid(NOBODY) != 0) &&
         errno != EINVAL && errno != EPERM) {
-        return false; /* EINVAL and EPERM mean that root exists only in a user namespace. */
+        return false; /* EINVAL and EPERM are allowed: they mean root of a user namespace only. */
     }
     (void)setrlimit(RLIMIT_NPROC, &none);
     (void)prctl(PR_SET_DUMPABLE, 0, 0, 0, 0); /* The user nobody must not read the key. */

@@ -20,7 +20,7 @@
 
 enum { OLD_MAX = 1000, OPEN_DIRECTORIES = 16, NAME_SIZE = 64 };
 
-/* After the first failure, the functions that take this struct do nothing. */
+/* The state while files are written. After a failure, functions that take it do nothing. */
 struct writing {
     struct join_machine *machine;
     const struct assignment *assignment;
@@ -78,7 +78,7 @@ static void put_vault_key(struct writing *w, const char *name, const uint8_t *ke
     explicit_bzero(line, sizeof line);
 }
 
-/* The old file's settings may be kept, with their passwords. So no more users may read it. */
+/* Replaces a file without widening access: passwords of the old file may be in the new text. */
 static int replace_as_private_as_before(const char *path, struct bytes text, struct error *err)
 {
     struct stat old;
@@ -210,7 +210,7 @@ static void add_node_config(const struct writing *w, struct buffer *text)
         text_buffer_add(text, "listen = 0.0.0.0:%d\n", PAIRING_PORT);
         text_buffer_add(text, "%slisten = [::]:%d\n", machine->has_ipv6 ? "" : "#", PAIRING_PORT);
     }
-    /* This line would permanently override the cluster's setting. */
+    /* Only if the cluster has no such setting, because this line would override it for ever. */
     if (message->node->slow_links &&
         signed_settings_value(w->assignment->settings, setting_table[SETTING_LINKS].key) == NULL) {
         text_buffer_add(text, "links = slow\n");

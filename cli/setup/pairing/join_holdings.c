@@ -1,4 +1,4 @@
-/* Collects the holdings, which the machine returns to a new CA. */
+/* Collects what this machine sends to a new CA: its portal's keys, and data on the cluster. */
 #include "base/file.h"
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/pairing_wire.h"
@@ -16,7 +16,7 @@
 
 enum { SIGNED_SETTINGS_TEXT_MAX = PAIRING_MESSAGE_MAX / 2 };
 
-/* The Holdings message, and all the data that it points to. */
+/* The answer to a new CA (a Holdings message), and all the data that it points to. */
 struct gathering {
     struct join_machine *machine;
     struct certificate authority; /* The new CA. */
@@ -72,7 +72,7 @@ static bool is_former(const struct gathering *g, const struct certificate *other
         memcmp(other->key_sha256, g->authority.key_sha256, SHA256_SIZE) != 0;
 }
 
-/* Restored data has no ca.pem. Its signed items are in the log's order, so the last CA counts. */
+/* Finds the former CA in restored data, which has no ca.pem. The last one in the log is used. */
 static bool see_authority(void *arg, const struct signed_setting *unchecked)
 {
     struct gathering *g = arg;
@@ -147,7 +147,8 @@ static int read_membership(struct gathering *g)
     return status;
 }
 
-/* The node is restarted afterwards, because the administrator may turn out to have no majority. */
+/* Stops the node to read the cluster's members, and starts it again: the administrator may turn out
+ * to have too few machines for a majority under the new CA. */
 static int add_members(struct gathering *g)
 {
     struct join_machine *machine = g->machine;

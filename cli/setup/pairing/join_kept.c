@@ -1,4 +1,4 @@
-/* Keeps the keys of an earlier portal.conf when the machine begins to share its host name. */
+/* Carries settings over from an old portal.conf when several machines begin to serve one name. */
 #include "base/config/ini.h"
 #include "cli/common/text_buffer.h"
 #include "cli/setup/pairing/join_machine.h"
@@ -24,14 +24,14 @@ bool join_portal_has(const struct join_machine *machine, const char *section, co
     return has;
 }
 
-/* Each pairing assigns these keys again, so their old values are not needed. */
+/* Whether join writes this setting anew in each pairing, so that its old value is not needed. */
 static bool is_assigned(const struct ini_line *line)
 {
     return is_key(line, "portal", "address") || is_key(line, "portal", "sub_name") ||
         is_key(line, "portal", "own_sub_name") || is_key(line, "cluster", "node");
 }
 
-/* These keys are for a portal of one school, or for a portal without caddy. */
+/* Whether the setting must be dropped: it suits only a portal of one school, or without caddy. */
 static bool would_break(const struct ini_line *line)
 {
     return is_key(line, "portal", "school") || is_key(line, "proxy", "login_header") ||

@@ -118,7 +118,7 @@ int join_machine_find(struct join_machine *machine, const char *dir, struct erro
                                                   machine->home, strerrordesc_np(errno));
 }
 
-/* Creates no lock file, because that file would belong to root. */
+/* Whether `data` is locked. A missing lock file is not created, as it would belong to root. */
 static bool is_locked(const char *data)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -133,7 +133,8 @@ static bool is_locked(const char *data)
     return status == STATUS_LOCKED;
 }
 
-/* After a recovery, the file of members is of the former epoch until the node starts. */
+/* Puts the node's known address into the offer. The file of members is ignored if it is of another
+ * epoch, as it is after a recovery until the node starts. */
 static void offer_address(struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer)
 {
     size_t size = 0;
@@ -152,7 +153,7 @@ static void offer_address(struct join_machine *machine, Zhurnal__Pairing__V1__Of
     free(payload);
 }
 
-/* The message is not freed until join ends. */
+/* Puts the Restored message of restored data into the offer. It is not freed until join ends. */
 static void offer_restored(const char *data, Zhurnal__Pairing__V1__Offer *offer)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -180,7 +181,7 @@ int join_machine_offer(
     offer->knows_sub_names = true;
     offer->knows_epoch_revocations = true;
     if (!founding_stands(data)) {
-        /* A node that has waited to be added may have left the file members.told behind. */
+        /* Allow the file members.told: a node that has waited to be added may have left it. */
         return founding_check(data, "members.told", err) == STATUS_OK
             ? STATUS_OK
             : error_wrap(err, STATUS_EXISTS,

@@ -23,7 +23,7 @@ struct join_program {
     char keys[JOIN_PATH_SIZE];  /* The directory of the keys. */
     char state[JOIN_PATH_SIZE]; /* The directory of the state: for the node, its data. */
     struct key_pair key;
-    bool keeps_config; /* The program gets a new CA, and nothing else changes. */
+    bool keeps_config; /* The configuration file is kept: the program only gets a new CA. */
 };
 
 struct join_machine {
@@ -46,7 +46,7 @@ struct join_machine {
     char old_address[ENDPOINT_SIZE];
     struct certificate old_portal;
     char old_sub_name[SITE_NAME_SIZE];
-    bool has_handed_back; /* The machine has sent its holdings to a new CA. */
+    bool has_handed_back; /* The machine has sent its keys and cluster data to a new CA. */
     /* The steps that the administrator must do by hand. A remark may have several lines. */
     char remarks[JOIN_REMARKS_MAX][JOIN_REMARK_SIZE];
     unsigned remark_count;

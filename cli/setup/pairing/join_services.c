@@ -94,7 +94,7 @@ static bool note_pid(const char *path)
         dprintf(fd, "%d\n", (int)getpid()) > 0;
 }
 
-/* Runs in the child. The program beside zhurnalctl has the same version, so it is tried first. */
+/* Execs the program in the child. The copy beside zhurnalctl has its version, so it comes first. */
 static void become(const struct join_machine *machine, const struct join_program *program)
 {
     char log[CLI_PATH_SIZE];

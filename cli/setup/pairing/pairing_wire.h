@@ -16,7 +16,8 @@ enum {
     PAIRING_SECOND_PORT = 7402, /* Used if a node already listens on PAIRING_PORT. */
     PAIRING_MESSAGE_MAX = 16 << 20,
     PAIRING_HANDSHAKE_MS = 10 * 1000,
-    PAIRING_ANSWER_MS = 10 * 60 * 1000, /* A restored node reads its whole log when it starts. */
+    /* The wait for join's answer. It is long, as a restored node reads its whole log at start. */
+    PAIRING_ANSWER_MS = 10 * 60 * 1000,
 };
 
 struct pairing_wire {
@@ -25,7 +26,7 @@ struct pairing_wire {
     struct buffer received;
 };
 
-/* The caller destroys *context. */
+/* Creates the TLS context for pairing from the pairing code. The caller destroys *context. */
 int pairing_context(struct tls_context **context, const struct pairing_code *code,
     const struct key_pair *own, enum tls_role role, struct error *err);
 

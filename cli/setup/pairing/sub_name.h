@@ -7,7 +7,7 @@
 #include <string.h>
 
 enum { SITE_NAME_SIZE = 180 };
-/* The letters are a to i, because a portal accepts no more sub-names. */
+/* The most sub-names that a portal accepts, so their first letters are a to i. */
 enum { SUB_NAMES_MAX = 9 };
 
 /* Returns true for a host name or an IPv4 address, with an optional port. Such a name has no

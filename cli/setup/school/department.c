@@ -26,7 +26,7 @@
 
 /* ---- department add and withdraw ---- */
 
-/* Both commands may be repeated. They print any error, and return an exit code. */
+/* `add` and `withdraw` may be repeated. They print any error, and return an exit code. */
 
 /* Lower numbers are left free for schools that have such a number in their name. */
 enum { USUAL_NUMBER = 1000 };
@@ -34,7 +34,7 @@ enum { USUAL_NUMBER = 1000 };
 /* The state of the journal before the command. */
 struct found {
     uint64_t department; /* 0: no school is the department. */
-    uint64_t named;      /* The school with the wanted number, or else name. 0: none. */
+    uint64_t named;      /* The school with the wanted number, or else the wanted name. 0: none. */
     uint64_t free_number;
 };
 
@@ -426,7 +426,7 @@ static int run_table(const struct context *context)
 
 static int run(const struct context *given, int argc, char **argv)
 {
-    static struct context context; /* This command parses -o itself. */
+    static struct context context; /* A copy, because this command parses -o itself. */
     const char *verb = argc > 0 ? argv[0] : "";
     context = *given;
     context.json = strcmp(asked.format, "json") == 0;

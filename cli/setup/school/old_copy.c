@@ -1,5 +1,5 @@
-/* A copy of the district's directory may be years old. It gets all but private keys from the
- * cluster. These functions refuse a copy that would hand out a key that is no longer in use. */
+/* A copy of the district's directory may be years old. The cluster updates it, except for its
+ * private keys. These functions refuse a copy that would hand out a key that is no longer used. */
 #include "base/wall_clock.h"
 #include "cli/setup/school/school.h"
 #include "rpc/cluster/health/served.h"
@@ -16,7 +16,8 @@ static bool is_unknown(const struct note_keys *known, const Zhurnal__V1__StatusR
         log_key_place(known, &key) == known->count;
 }
 
-/* Asks all members: nodes do not pass this key on, so the leader may lack the newest one. */
+/* Refuses a directory that lacks a node's key for checkpoints. It asks all members: nodes do not
+ * pass this key on, so the leader may lack the newest one. */
 static int check_log_key(struct district_directory *district)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
@@ -82,7 +83,7 @@ int old_copy_check_school(struct district_directory *district, uint64_t school)
     char name[DISTRICT_FILE_NAME_SIZE];
     enum key_fit key = KEY_FIT_UNUSED;
     int code = school_check_key(district, school, &key);
-    /* A takeover may be about to reset all passwords, so takeover_end() checks the keys then. */
+    /* Skip this during a move to a new CA, which may reset all passwords: takeover_end() checks. */
     if (key == KEY_FIT_FAILS && may_portal_have_key(district, school) &&
         !district_has(district, TAKEOVER_FORMER)) {
         say("%s is an old copy: its key matches no password of school %" PRIu64

@@ -37,8 +37,8 @@ static struct adding {
     struct district_directory district;
     struct headed_school school;
     bool is_registered; /* The school existed before this command. */
-    bool is_founding;   /* The founder's entries may be missing. */
-    bool names_head;    /* The head's name may be missing. */
+    bool is_founding;   /* The entries that register the school may still have to be recorded. */
+    bool names_head;    /* The head's name may still have to be recorded. */
     const char *code;   /* The head's one-time code for signing in. NULL: none is known. */
 } adding = {.login = USUAL_LOGIN};
 
@@ -231,7 +231,7 @@ static int settle_key(void)
     if (adding.is_registered && district_has_school(district, school->id)) {
         return old_copy_check_school(district, school->id);
     }
-    /* The school was registered in another way, so its people may have passwords. */
+    /* Not in our inventory: the school was registered elsewhere, so it may have passwords. */
     if (adding.is_registered && !adding.new_code &&
         inventory_school(&district->inventory, school->id) == NULL) {
         say("school %" PRIu64
@@ -265,7 +265,7 @@ static int record_school(void)
     struct district_directory *district = &adding.district;
     const struct headed_school *school = &adding.school;
     char caller[DISTRICT_FILE_NAME_SIZE];
-    /* This note tells a repeated command that the school was not registered in another way. */
+    /* List the school in the inventory first, so a repeated command knows who registered it. */
     int code = adding.is_registered || school_note(district, school->id) != NULL
         ? district_save(district)
         : EXIT_REFUSED;
@@ -306,7 +306,7 @@ static bool serves(
     return false;
 }
 
-/* Returns a portal of all schools that lacks this one, or NULL. Its certificate has no school. */
+/* Returns the certificate of a portal for all schools that does not serve `school` yet, or NULL. */
 static const struct signed_setting *next_portal_without(uint64_t school)
 {
     const struct signed_settings *settings = adding.district.settings.settings;
@@ -368,7 +368,7 @@ static int settle_login(uint64_t head)
     return EXIT_REFUSED;
 }
 
-/* A login is recorded only together with a code. */
+/* Refuses a --login that is not the head's: a login can be recorded only with a new code. */
 static int check_login(void)
 {
     uint64_t holder = adding.school.head;
@@ -436,7 +436,7 @@ static void print_school(const char *card)
     }
 }
 
-/* The code is printed even if the card fails, because the code has ended the old password. */
+/* Prints the one-time code even if making the card fails: the old password is already invalid. */
 static int report(void)
 {
     char *card = NULL;
@@ -470,8 +470,8 @@ static int add(uint64_t id)
     code = code == EXIT_OK ? school_get_zone(&adding.district, id, &adding.facts.utc_offset_minutes)
                            : code;
     adding.facts.has_zone = true;
-    (void)question_zone(adding.facts.utc_offset_minutes); /* Old releases took any zone. */
-    /* Only --new-code cancels an existing password. */
+    (void)question_zone(adding.facts.utc_offset_minutes); /* Old releases allowed any offset. */
+    /* Give a new code only with --new-code or if the key is unused: a code cancels a password. */
     code = code == EXIT_OK ? give_code(adding.new_code || key == KEY_FIT_UNUSED) : code;
     return code == EXIT_OK ? report() : code;
 }
@@ -508,7 +508,7 @@ static int hand_over(struct new_head *head)
     if (code != EXIT_OK || !head->was_head || adding.new_code || head->has_password) {
         return code == EXIT_OK ? give_code(!head->was_head || adding.new_code) : code;
     }
-    /* The head has no password to lose, and gets a new code unless the last one is known here. */
+    /* The head has no password yet. Show the last code if it is known here, else a new one. */
     code = settle_login(head->id);
     code = code == EXIT_OK ? school_check_code(district, school, adding.login, &adding.code) : code;
     return code == EXIT_OK && adding.code == NULL ? give_code(true) : code;

@@ -22,17 +22,17 @@ struct headed_school {
     uint64_t head; /* 0: the school has no head. */
 };
 
-/* Returns the name of the files with which the directory calls as a front end of the school. */
+/* Returns the base name of the certificate and key files used to call as the school's front end. */
 const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE]);
-/* Makes the files of school_caller(), if this copy of the directory lacks them. */
+/* Makes the certificate and key that school_caller() names, if the directory lacks them. */
 int school_make_caller(struct district_directory *district, uint64_t school);
 
-/* The options of school add without a file, for another command that adds a school. */
+/* The options of `school add`, except for a file to import. Other commands use them too. */
 struct school_wish {
     const char *name, *zone, *head, *login; /* NULL: not given. */
     uint64_t school;
     bool new_code, new_card;
-    /* Optional. Is called before a portal learns of the school, and before a code is given. */
+    /* May be NULL. Called before a portal learns of the school, and before the head gets a code. */
     int (*when_registered)(const struct district_directory *district, uint64_t school);
 };
 int school_add(const struct context *context, const struct school_wish *wish);
@@ -51,7 +51,7 @@ int school_append(const struct district_directory *district, const char *caller,
 /* Records the school and the role of its head, as the founder. */
 int school_register(const struct district_directory *district, const struct headed_school *school,
     const struct school_facts *facts);
-/* Records the head's name, as the school's front end. */
+/* Records the head's name. The call uses the certificate of the school's front end. */
 int school_name_head(const struct district_directory *district, const struct headed_school *school,
     const struct school_facts *facts);
 
@@ -81,20 +81,20 @@ int school_login_holder(
 
 /* ---- old_copy.c: these need district_connect() ---- */
 
-/* Checks the key of this school's passwords. Also makes the school's caller, if it is missing. */
+/* Checks the directory's key for the school's passwords. Makes a missing front-end certificate. */
 int old_copy_check_school(struct district_directory *district, uint64_t school);
 
-/* Checks all keys that a new machine gets. school is the only one of its portal, or 0 for all. */
+/* Checks that no key for a new machine is outdated. school: its portal's only one, or 0 for all. */
 int old_copy_check_plan(struct district_directory *district, bool has_portal, uint64_t school);
 
-/* Makes the callers of the schools that another copy has added. */
+/* Makes front-end certificates for the schools that another copy of the directory has added. */
 int old_copy_catch_up(struct district_directory *district);
 
 /* ---- school_list.c ---- */
 
 enum { SCHOOL_ADDRESS_SIZE = 2 * SITE_NAME_SIZE };
 
-/* Fails if the feature level is below `needed`. `what` completes the message "a school can". */
+/* Fails if the feature level is below `needed`. The error has "a school can", and then `what`. */
 int school_need_level(const struct district_directory *district, uint32_t needed, const char *what);
 /* Calls GetSchool as the auditor. `answer` is set only if the result is EXIT_OK. */
 int school_get(const struct district_directory *district, uint64_t id, struct rpc_answer *answer);
@@ -105,8 +105,8 @@ int school_list_one(struct district_directory *district, uint64_t school, struct
     const Zhurnal__V1__ListedSchool **listed);
 /* Calls ListSchools at the leader. `answer` is set only if the result is EXIT_OK. */
 int school_list_all(struct district_directory *district, struct rpc_answer *answer);
-/* Likewise calls ListPersons for today's heads and acting heads. The answer may be
- * GRPC_NOT_FOUND. */
+/* Calls ListPersons for today's heads and acting heads. `answer` is set only if the result is
+ * EXIT_OK, and its code may be GRPC_NOT_FOUND. */
 int school_list_heads(
     const struct district_directory *district, uint64_t school, struct rpc_answer *answer);
 /* Returns the person `wanted` (0: anybody) if the answer of school_list_heads() has her. Otherwise

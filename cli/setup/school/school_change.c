@@ -19,7 +19,8 @@
 #include <string.h>
 
 enum {
-    ZONE_LEAD_MS = 5000, /* The journal refuses a zone that begins before its entry is recorded. */
+    /* How far ahead a new time zone begins: the journal refuses one that begins in the past. */
+    ZONE_LEAD_MS = 5000,
     ZONES_MAX = 64,
 };
 
@@ -78,8 +79,8 @@ static bool need_zone_at(struct change *c, int64_t at_ms)
     return true;
 }
 
-/* A zone that is recorded for a later moment would end the new one, so it is overridden. A past day
- * is accepted only in a repeated command: the zone must be in force since that day's end. */
+/* Plans the new time zone, and overrides later zone changes, which would end it. A past day is
+ * accepted only if nothing changes: the zone must have been in force since that day's end. */
 static int plan_zone(struct change *c)
 {
     const bool is_past = c->from_day < c->today;

@@ -67,7 +67,8 @@ static int has_head(
     return code;
 }
 
-/* A school is meant if it has this name on some day, or has both the name's number and the head. */
+/* Sets *is if school `id` has the given name on some day, or if `id` is the number in that name and
+ * the school has the given head. */
 static int is_meant(
     struct district_directory *district, uint64_t id, const struct school_facts *facts, bool *is)
 {

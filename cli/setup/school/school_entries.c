@@ -140,7 +140,7 @@ int school_head_id(const struct district_directory *district, uint64_t school,
     struct keys keys;
     int code = open_keys(district, school, &keys);
     if (code == EXIT_OK) {
-        /* The line break makes this text differ from every login, whose hash is in the log. */
+        /* No login has a line break, so this hash never equals a login's hash in the log. */
         (void)snprintf(
             text, sizeof text, "head\n%s %s %s", facts->head[0], facts->head[1], facts->head[2]);
         keys_login(&keys, school, text, hmac);
@@ -219,7 +219,7 @@ int school_give_card(
                            : code;
 }
 
-/* The answer may be GRPC_NOT_FOUND. */
+/* Calls GetCredential for a login. An answer of GRPC_NOT_FOUND is not treated as an error. */
 static int get_credential(struct district_directory *district, uint64_t school,
     const struct keys *keys, const char *login, struct rpc_answer *answer)
 {

@@ -55,7 +55,7 @@ static bool is_same_word(const char *one, const char *other)
     return fold_begins(one, other) && fold_begins(other, one);
 }
 
-/* Searches the staff, so that a deputy who becomes the head keeps her card and her pages. */
+/* Finds the name among the staff, so a deputy who becomes head keeps her sign-in card and pages. */
 static int find_by_name(const struct handover *h, const struct school_facts *facts, uint64_t *id)
 {
     Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;

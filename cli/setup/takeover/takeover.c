@@ -110,12 +110,13 @@ static int check_majority(const struct takeover *t, const Zhurnal__Pairing__V1__
     return EXIT_REFUSED;
 }
 
-/* A member must keep its address: the members need it to elect a leader, before any can move. */
+/* Checks that the machine is a member known to `witness`, and has kept its address: the members
+ * need their old addresses to elect a leader, and only then can an address be changed. */
 static int check_member(const struct newcomer *machine, const struct newcomer *witness,
     const Zhurnal__Pairing__V1__Holdings *holdings)
 {
     if (machine->offer->epoch > witness->offer->epoch) {
-        return EXIT_OK; /* The machine with the older epoch is refused when it is checked. */
+        return EXIT_OK; /* `witness` has the older epoch, and is refused when its turn comes. */
     }
     for (size_t i = 0; i < holdings->n_members && machine->offer->epoch == witness->offer->epoch;
          i++) {
@@ -220,7 +221,7 @@ int takeover_sign(struct takeover *t)
 {
     struct newcomer *machines = t->machines;
     int code = t->has_begun ? takeover_fill_directory(t) : EXIT_OK;
-    /* Reconnect, because join accepts only one message in each connection. */
+    /* Reconnect to the machines that sent their keys: join takes one message per connection. */
     for (size_t i = 0; i < t->count && code == EXIT_OK; i++) {
         const Zhurnal__Pairing__V1__Holdings *holdings = t->holdings[i];
         if (holdings != NULL) {

@@ -15,7 +15,7 @@
 
 #include <jansson.h>
 
-/* Zero all fields but the options before use. Call takeover_close() in every case. */
+/* The state of a move to a new CA. Zero all but the options first. Always call takeover_close(). */
 struct takeover {
     bool is_stolen, has_new_portal_key; /* The command's options. */
     bool has_begun;                     /* This command moves machines to the new CA. */
@@ -25,14 +25,14 @@ struct takeover {
     /* An element is NULL if join on that machine does not run with --new-authority. */
     const Zhurnal__Pairing__V1__Holdings *holdings[NEWCOMERS_MAX];
     struct certificate authority;   /* The new CA. */
-    struct signed_settings *former; /* The former CA's items. NULL: they are not known. */
+    struct signed_settings *former; /* The former CA's signed settings. NULL: unknown. */
     json_t *heads;                  /* The heads' new codes, for -o json. NULL: there are none. */
     struct arena arena;
 };
 
 /* ---- takeover.c ---- */
 
-/* Call this after newcomers_reach(). */
+/* Asks each machine for its keys and cluster data. Call it after newcomers_reach(). */
 int takeover_begin(struct takeover *takeover, struct district_directory *district,
     struct newcomer *machines, size_t count);
 int takeover_sign(struct takeover *takeover);
@@ -44,16 +44,16 @@ void takeover_close(struct takeover *takeover);
 
 /* ---- takeover_keys.c ---- */
 
-/* Stores the keys that the machines returned. Signs the takeover and a new recipient of backups. */
+/* Stores the machines' keys. Signs the change of the CA, and a new public key for backups. */
 int takeover_fill_directory(struct takeover *takeover);
 /* Saves the former CA's signed settings that the machines have, and sets `former`. */
 int takeover_keep_former(struct takeover *takeover);
-/* Sets `former`, if the directory has the former CA's files. */
+/* Loads the former CA's signed settings into takeover->former, if the directory has them. */
 int takeover_read_former(struct takeover *takeover);
 
 /* ---- takeover_end.c ---- */
 
-/* Call this after district_connect(). */
+/* Ends the move to a new CA, and prints what is left to do. Call it after district_connect(). */
 int takeover_end(struct takeover *takeover);
 /* Returns whether this member is still under the former CA. */
 bool takeover_is_absent(const struct takeover *takeover, const Zhurnal__V1__MemberStatus *member);

@@ -37,7 +37,7 @@ bool takeover_is_absent(const struct takeover *t, const Zhurnal__V1__MemberStatu
         !signed_settings_certify(settings, IDENTITY_NODE, hex_id(member->node, name));
 }
 
-/* The command has not named the absent members, so they are kept: they can still follow. */
+/* Warns of members still under the former CA. They are not removed, as they can still be moved. */
 static int advise_on_absent(const struct takeover *t)
 {
     struct district_directory *district = t->district;
@@ -58,7 +58,7 @@ static int advise_on_absent(const struct takeover *t)
 
 /* ---- the schools ---- */
 
-/* Prints the head's name too, because a thief may have appointed the head. `given` may be NULL. */
+/* Prints a head's one-time code (may be NULL) and name: a thief may have appointed that head. */
 static void show_code(
     struct takeover *t, uint64_t id, const Zhurnal__V1__Person *head, const char *given)
 {
@@ -81,7 +81,7 @@ static void show_code(
     }
 }
 
-/* The first code under the new key also shows the portals that their key is the right one. */
+/* Gives the head a code. The first code under a new key also tells portals the key is right. */
 static int give_code(struct takeover *t, uint64_t id)
 {
     struct rpc_answer answer;
@@ -151,7 +151,7 @@ static void show_settings(const struct takeover *t)
     }
 }
 
-/* Nodes do not count, as they are reported as members. Nor do callers that the new CA certified. */
+/* Whether a valid certificate of the former CA has no successor. Nodes are reported elsewhere. */
 static bool is_shut_out(const struct takeover *t, const struct signed_setting *item)
 {
     const struct identity *identity = &item->certificate.identity;
@@ -206,7 +206,7 @@ static void show_callers(const struct takeover *t)
     }
 }
 
-/* Another copy of the directory may have added a school since. Its passwords must stay valid. */
+/* Whether the school existed under the former CA. A school added since must keep its passwords. */
 static bool is_former_school(const struct takeover *t, uint64_t id)
 {
     for (size_t i = 0; t->former != NULL && i < signed_settings_count(t->former); i++) {

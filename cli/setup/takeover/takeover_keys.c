@@ -53,7 +53,7 @@ int takeover_keep_former(struct takeover *t)
     if (code != EXIT_OK || t->former == NULL) {
         return code;
     }
-    /* A thief may have filled the set of signed items, and that must not stop the takeover. */
+    /* Accept STATUS_FULL: a thief may have filled the former CA's settings, to block the new CA. */
     for (size_t i = 0; i < t->count && (status == STATUS_OK || status == STATUS_FULL); i++) {
         if (t->holdings[i] != NULL) {
             status = signed_settings_read_text(
@@ -97,7 +97,7 @@ static uint64_t next_school(const struct takeover *t, uint64_t after)
     return next;
 }
 
-/* Pairing gives a portal the schools for which the directory has a caller. */
+/* Makes a front-end certificate for each school: pairing gives a portal only such schools. */
 static int add_schools(const struct takeover *t)
 {
     int code = EXIT_OK;
@@ -109,7 +109,7 @@ static int add_schools(const struct takeover *t)
 
 /* ---- the keys of the portals ---- */
 
-/* If `school` is 0, the key is the district's portal.key. */
+/* Stores a portal's key that machine `from` has sent. School 0: the district's portal.key. */
 static int take_key(const struct takeover *t, size_t from, uint64_t school, const uint8_t *key)
 {
     char older[DISTRICT_FILE_NAME_SIZE];
@@ -253,7 +253,7 @@ static int sign_takeovers(const struct takeover *t)
         status == STATUS_OK ? signed_settings_take_over(signer, &takeover, &err) : status, &err);
 }
 
-/* The administrator may have copied the former backup.key here, for a restore. */
+/* Makes a new key for backups. The former backup.key, copied here for a restore, is set aside. */
 static int name_recipient(const struct takeover *t)
 {
     struct error err;
