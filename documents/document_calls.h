@@ -21,7 +21,7 @@ struct document_call {
     bool is_stream;                  /* The messages of its answer must be taken one by one. */
 };
 
-/* It is a part of its document, and lives as long. */
+/* A document's next call and its callbacks. The document owns this struct. */
 struct document_calls {
     struct document_call next;
     int (*take)(void *arg, struct bytes message, struct error *err);
@@ -31,8 +31,8 @@ struct document_calls {
     /* Whether the document goes on although the call was refused. NULL: it never does. */
     bool (*take_refusal)(void *arg, enum grpc_code code);
     void *arg;
-    /* The program sets it before take() if no node is fresh: the earliest time, since 1970 UTC, at
-     * which an answer shows the journal. 0: all answers were fresh. */
+    /* The time, since 1970 UTC, of the oldest data in any answer. The program sets it before take()
+     * if no node has up-to-date data. 0: all answers were up to date. */
     int64_t old_ms;
 };
 

@@ -27,11 +27,11 @@ struct archive_row {
 /* The parts of an HTML file that affect only its appearance. */
 enum archive_design { ARCHIVE_DESIGN_STYLE, ARCHIVE_DESIGN_CAPTION, ARCHIVE_DESIGNS };
 
-/* Zero this struct before use. */
+/* The parsed rows and cells of one file. Zero this struct before use. */
 struct archive_cells {
     struct buffer texts;
-    struct buffer cells; /* struct archive_cell */
-    struct buffer rows;  /* struct archive_row */
+    struct buffer cells; /* An array of struct archive_cell. */
+    struct buffer rows;  /* An array of struct archive_row. */
     bool has_failed;     /* Out of memory. */
     uint8_t designs[ARCHIVE_DESIGNS][SHA256_SIZE];
     /* Describes the first thing in the file that no release writes, or is "". Parsing goes on. */

@@ -26,10 +26,10 @@ const struct archive_file *archive_files_find(struct archive_files files, const 
 
 /* Trusted data from outside the archive. Without it, the check proves only internal consistency. */
 struct archive_trust {
-    /* One of these log keys, if there are any, and all these witnesses must have signed. May be
-     * NULL. */
+    /* The keys that must have signed the checkpoint: one of the log keys in it, if it has any, and
+     * all witnesses in it. May be NULL. */
     const struct note_keys *keys;
-    const uint8_t *sums_sha256; /* May be NULL. */
+    const uint8_t *sums_sha256; /* The expected hash of the file SHA256SUMS. May be NULL. */
 };
 
 struct archive_signer {
@@ -42,7 +42,7 @@ struct archive_findings {
     struct checkpoint checkpoint;
     uint64_t year;
     char label[ARCHIVE_LABEL_SIZE]; /* The year's label, which a user has typed. */
-    uint64_t first_of_year;         /* The school_index from which on no entry is omitted. */
+    uint64_t first_of_year; /* The school_index of the year's first entry. None after is omitted. */
     uint64_t omitted;
     int64_t last_ms; /* When the last entry was recorded. */
     struct archive_signer signers[NOTE_KEYS_MAX];
@@ -51,8 +51,8 @@ struct archive_findings {
     uint8_t sums_sha256[SHA256_SIZE]; /* The fingerprint of the whole archive. */
 };
 
-/* STATUS_OK, STATUS_NO_MEMORY, or STATUS_CORRUPT with a sentence that names the file or the entry.
- */
+/* Verifies the archive, and fills *findings. Returns STATUS_OK, STATUS_NO_MEMORY, or STATUS_CORRUPT
+ * with a sentence that names the file or the entry. */
 int archive_check(struct archive_files files, const struct archive_trust *trust,
     struct archive_findings *findings, struct error *err);
 

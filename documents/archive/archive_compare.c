@@ -63,7 +63,7 @@ static const char *row_text(const struct archive_cells *cells, size_t at, char o
     return out;
 }
 
-/* In the summary sheet of a year, the pupil's name is in a cell that begins some rows above. */
+/* Writes the cells that identify row `at`. One may begin rows above, as a pupil's name does. */
 static void name_row(const struct comparison *c, size_t at, uint32_t column, char out[TEXT_SIZE])
 {
     const uint32_t end = column < c->naming_columns ? column : c->naming_columns;
@@ -234,7 +234,7 @@ static bool matches(const char *name, const char *pattern)
     return fnmatch(pattern, name, FNM_CASEFOLD) == 0;
 }
 
-/* Every cell of a resaved CSV would differ, which would bury the edits made in other files. */
+/* Whether a spreadsheet has resaved the CSV. All cells would differ, and bury the real edits. */
 static bool is_resaved_csv(const struct comparison *c)
 {
     if (archive_cells_row_count(&c->shown) == 0 || archive_cells_row_count(&c->truth) == 0) {
@@ -273,13 +273,13 @@ static int compare_file(struct comparison *c, struct bytes shown, struct bytes t
     return has_failed ? STATUS_NO_MEMORY : STATUS_OK;
 }
 
-/* Returns whether an archive may have this file although it is not made from the entries. */
+/* Whether this is a known file that is not rebuilt from the entries, and so is not compared. */
 static bool is_no_table(const char *name)
 {
     static const char *const names[] = {"entries", "omitted", "leaves", "year", "checkpoint",
         "keys", ARCHIVE_DRAWN, "README.txt", "verify.py", "cosigned/????????", "schema/*.proto"};
     const char *last = strrchr(name, '/') != NULL ? strrchr(name, '/') + 1 : name;
-    /* macOS leaves «._index.html» behind. But a person could open «SHA256SUMS.html». */
+    /* Allow macOS's «._index.html», but not «SHA256SUMS.html», which a person could open. */
     bool is_known = archive_ignores(name) &&
         (*last == '.' || (!matches(name, "*htm*") && !matches(name, "*.csv")));
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {

@@ -13,7 +13,7 @@ enum archive_difference_kind {
     ARCHIVE_ROW_ADDED,
     ARCHIVE_FILE_MISSING,
     ARCHIVE_FILE_ADDED,
-    ARCHIVE_MARKUP_DIFFERS, /* Such markup could show or hide anything. See `shown`. */
+    ARCHIVE_MARKUP_DIFFERS, /* Unexpected markup, which could hide anything. `shown` says what. */
 };
 
 /* Long texts are truncated. A text that does not apply is "", and such a number is 0. */

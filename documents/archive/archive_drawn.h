@@ -13,10 +13,10 @@
 /* The format defines the tables' files, rows and cells. A release that changes them raises this
  * number, and still writes the earlier formats. For a new design, see archive_html.c instead. */
 enum {
-    ARCHIVE_FORMAT_FIRST = 1, /* New archives use it too, at an index below feature level 12. */
-    /* Adds signatures, days away, and the node's enrolments and roles. Also used at level 12. */
+    ARCHIVE_FORMAT_FIRST = 1, /* Also written today, for data from below feature level 12. */
+    /* Adds signatures, days away, and the node's enrolments and roles. Written at level 12. */
     ARCHIVE_FORMAT_OF_SIGNATURES = 2,
-    ARCHIVE_FORMAT = 3, /* Journals and sheets keep the wording with which they were signed. */
+    ARCHIVE_FORMAT = 3, /* The newest: printouts keep the wording with which they were signed. */
 };
 
 struct archive_drawn {
@@ -26,7 +26,7 @@ struct archive_drawn {
     int64_t made_ms; /* Since 1970 UTC, by the program's clock. */
     /* The highest feature level that the nodes knew. 0: a node was too old to know level 11. */
     uint64_t nodes_level;
-    /* These two are from the school's registration, an entry of school 0. `name` is borrowed. */
+    /* The school's time zone and name, from its registration (in school 0). `name` is borrowed. */
     int32_t utc_offset_minutes;
     struct bytes name;
     char dispute[NOTE_NAME_SIZE]; /* A witness that has seen other entries, or "". */

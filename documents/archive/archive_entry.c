@@ -11,7 +11,7 @@
 #include <stdlib.h>
 
 enum {
-    GROUP = 1, /* A cluster has one group. */
+    GROUP = 1, /* The id of the Raft group. A cluster has only one. */
 
     /* The offsets of the fields in the hashed bytes of a verdict. */
     AT_RULE = 1,
@@ -178,7 +178,7 @@ bool archive_entry_may_be_omitted(const struct archive_entry *entry)
     return !archive_entry_is_accepted(entry) || all_have_limits;
 }
 
-/* Iterates over the messages in an accepted entry's events. Their field numbers are the kinds. */
+/* Iterates over the events of an accepted entry. An event's kind is its protobuf field number. */
 struct kinds {
     struct wire_reader draft, event;
 };

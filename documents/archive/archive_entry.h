@@ -14,7 +14,7 @@ enum { ARCHIVE_PARTS_MAX = 1 << 16 };
 
 struct archive_entry {
     uint64_t index;
-    struct bytes payload; /* In the file `omitted`: the SHA-256 of the bare payload. */
+    struct bytes payload; /* In the file `omitted`: the SHA-256 of the payload, texts erased. */
     struct bytes verdict;
 };
 
@@ -42,30 +42,30 @@ bool archive_entry_may_be_omitted(const struct archive_entry *entry);
  * be about the year. If the entry has the SchoolYearOpened, *opened is set to it. */
 bool archive_entry_opens(const struct archive_entry *entry, uint64_t year, struct bytes *opened);
 
-/* Sets *changes_them if the entry blocks or erases texts, or voids a block. `blocks` collects the
- * ids of the entries with a block, including this one. Returns STATUS_OK or STATUS_NO_MEMORY. */
+/* Sets *changes_them if the entry hides (blocks) or erases personal texts, or voids a block. Adds
+ * the entry's id to `blocks` if it has a block. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int archive_entry_note_blocks(
     const struct archive_entry *entry, struct buffer *blocks, bool *changes_them);
 
-/* The numbers of the personal texts that contain a name or a date of birth. The writer of an
- * archive adds the texts that the tables show. */
+/* Which of an entry's numbered personal texts an archive keeps: those with a name or a date of
+ * birth. The writer of an archive also adds the texts that its tables show. */
 struct archive_names {
-    size_t end; /* Parts from this number on are not names. Ignore their flags. */
+    size_t end; /* Texts from this number on are not names, whatever is_name says. */
     bool is_name[ARCHIVE_PARTS_MAX];
 };
 void archive_entry_names(const struct archive_entry *entry, struct archive_names *names);
 void archive_names_add(struct archive_names *names, uint64_t part);
-/* This is a callback for tree_leaf_erase(). */
+/* Whether text number `part` is in the struct archive_names. A callback for tree_leaf_erase(). */
 bool archive_entry_is_name(void *names, size_t part);
 
-/* A name may be erased in an archive only if a TextsBlocked names its person. A block covers merged
- * ids too, so a PersonsMerged counts as a block of both. Zero the lists before use. */
+/* A name that is erased in an entry. That is allowed only if a TextsBlocked names its person. It
+ * covers merged ids too, so a PersonsMerged counts for both ids. Zero the lists before use. */
 struct archive_erased_name {
     uint64_t person, entry;
 };
 struct archive_erasures {
-    struct buffer names;   /* struct archive_erased_name */
-    struct buffer blocked; /* uint64_t: ids of persons. */
+    struct buffer names;   /* An array of struct archive_erased_name. */
+    struct buffer blocked; /* An array of uint64_t: the persons whose names may be erased. */
 };
 /* Adds the entry's erased names and blocks. Overwrites *room. STATUS_OK or STATUS_NO_MEMORY. */
 int archive_entry_note_erased(const struct archive_entry *entry, struct archive_names *room,

@@ -16,7 +16,7 @@ static const char *const RELEASED_DESIGNS[] = {
     "7f578bb6b473870e231c152b77f7b194daa1c19fc30399e8335937323d6e5557",
     "cc36b802de8b5f9f6e86c75751ffcdc333d5c73beeaf96be9340d9a80b6ce54e",
     "ad23a9af2cd1707c2c63019ed3d08c7c34dd1fdbdf92da730003acfaa4b4a844",
-    /* 0.3.0 and 0.4.0: the printouts with a QR code of whole pixels. */
+    /* The style of the printouts of 0.3.0 and 0.4.0 whose QR code has whole pixels. */
     "c83693bd43b0578b06bebf614cfb9ddff89d47a661e1d689dc3729f10df1fb04",
 };
 
@@ -27,7 +27,7 @@ static const struct element {
     const char *name;
     enum role role;
     bool is_empty;
-    /* The allowed attributes, as forms between bars. Spans, links and paths are removed first. */
+    /* The allowed attribute texts, separated by "|". Spans, links and paths are cut off before. */
     const char *forms;
 } ELEMENTS[] = {
     {"!doctype", BOX, true, "| html|"},
@@ -85,8 +85,8 @@ struct page_reader {
     const struct element *open[DEPTH_MAX];
     size_t depth;
     uint32_t top, column;
-    uint16_t covered[COLUMNS_MAX]; /* For how many more rows a cell above covers it. */
-    bool has_cell;                 /* `out` has a cell for the open block or cell. */
+    uint16_t covered[COLUMNS_MAX]; /* Per column: the rows that a cell above still spans. */
+    bool has_cell; /* A cell was begun in `out` for the open HTML block or table cell. */
     bool has_text, needs_space;
     struct sha256 designs[ARCHIVE_DESIGNS];
 };
@@ -123,7 +123,7 @@ static void add_to_design(struct sha256 *design, struct bytes text)
         digits = isxdigit(text.data[i]) ? digits + 1 : 0;
         if (digits == HASH_DIGITS) {
             sha256_update(design, text.data + from, i + 1 - HASH_DIGITS - from);
-            sha256_update(design, "<>", 2); /* No text contains these characters. */
+            sha256_update(design, "<>", 2); /* Marks the skipped hash. No text contains "<>". */
             from = i + 1;
             digits = 0;
         }
@@ -281,7 +281,7 @@ static struct bytes begin_element(
     static const char path_letters[] = "abcdefghijklmnopqrstuvwxyzADEMR0123456789 ./-";
     if (element->role == TABLE) {
         r->top = (uint32_t)archive_cells_row_count(r->out);
-    } else if (element->role == GROUP) { /* No cell reaches beyond its group. */
+    } else if (element->role == GROUP) { /* A rowspan ends with its thead or tbody. */
         memset(r->covered, 0, sizeof r->covered);
     } else if (element->role == ROW) {
         begin_row(r);
@@ -290,7 +290,7 @@ static struct bytes begin_element(
     } else if (element->role == BLOCK) {
         r->has_cell = r->has_text = false;
     }
-    if (strcmp(element->name, "title") == 0) { /* The title is invisible, unlike a paragraph. */
+    if (strcmp(element->name, "title") == 0) { /* Mark it, so it differs from a visible text. */
         add_letters(r, bytes_of_text("<title>"));
     } else if (strcmp(element->name, "a") == 0) {
         add_letters(r, bytes_of("<", 1));

@@ -44,12 +44,12 @@ typedef int (*archive_take)(struct year_archive *a, struct bytes message, struct
 
 struct year_archive {
     struct year_archive_options options;
-    struct arena given; /* The copies of the options. */
+    struct arena given; /* Memory for the copies of the options' texts. */
     unsigned attempts;  /* The number of abandoned attempts. */
 
-    /* The fields below belong to one attempt. */
+    /* The fields below are reset when the making of the archive has to begin again. */
     struct archive_drawn drawn;
-    bool is_outdated; /* The day or a block has changed since the first read. */
+    bool is_outdated; /* The date, or which texts are hidden, has changed since the first read. */
     Zhurnal__V1__Actor actor;
     struct arena lasting, reply;
     struct document_calls calls;
@@ -85,8 +85,8 @@ struct year_archive {
     struct checkpoint checkpoint;
     struct archive_member *entries, *omitted;
     struct buffer leaves, payload, verdict, record;
-    struct buffer shown;  /* The SHA-256 of each text that archive_shown.c has noted. */
-    struct buffer blocks; /* For archive_entry_note_blocks(). */
+    struct buffer shown;  /* The SHA-256 of each personal text that a table or journal shows. */
+    struct buffer blocks; /* The ids of the entries that have hidden (blocked) personal texts. */
     uint64_t last_index;
     size_t streamed; /* How many entries the current call has returned. */
     bool has_year_begun;
@@ -120,9 +120,9 @@ int archive_begin_again(struct year_archive *a, struct error *err);
 
 /* Notes the personal texts in the answer to the current call. */
 void archive_shown_note(struct year_archive *a, struct bytes answer);
-/* Call it after the last answer. */
+/* Ends the collection of the personal texts that are shown. Call it after the last answer. */
 void archive_shown_end(struct year_archive *a);
-/* Adds to a->names the entry's personal texts that have appeared in an answer. */
+/* Adds to a->names, the texts to keep, those of this entry that a table or journal shows. */
 void archive_shown_keep(struct year_archive *a, const struct archive_entry *entry);
 
 /* ---- the steps. Each sets the next call, and at its end begins the next step ---- */
@@ -133,7 +133,7 @@ int archive_proof_begin(struct year_archive *a);
 /* Verifies the checkpoint in GetProof's answer, with the keys of the options or else of the
  * node. */
 int archive_proof_open(struct year_archive *a, struct bytes message, struct error *err);
-/* Writes checkpoint, keys, leaves, the cosignatures and `drawn`. */
+/* Writes the files `checkpoint`, `keys`, `leaves` and `drawn`, and the witnesses' signatures. */
 int archive_proof_write(struct year_archive *a, struct error *err);
 
 /* ---- archive_texts.c: index.html, README.txt, the schema and verify.py ---- */

@@ -176,7 +176,8 @@ static int begin_printout(struct year_archive *a, struct error *err)
     return a->printout != NULL ? STATUS_OK : error_no_memory(err);
 }
 
-/* The QR code has the archive's checkpoint, unless an older node may have shown newer data. */
+/* Whether the printout asks for a checkpoint for its QR code, and can get the archive's own. It
+ * cannot if a node of an older release has answered, which may have shown newer data. */
 static bool asks_for_checkpoint(struct year_archive *a)
 {
     return printout_calls(a->printout)->next.request->descriptor ==
@@ -189,7 +190,7 @@ static int give_checkpoint(struct year_archive *a, struct error *err)
     const struct document_calls *calls = printout_calls(a->printout);
     Zhurnal__V1__GetProofResponse proof = ZHURNAL__V1__GET_PROOF_RESPONSE__INIT;
     struct bytes encoded;
-    proof.index = UINT64_MAX; /* This covers all shown data, though GetAccess's index is later. */
+    proof.index = UINT64_MAX; /* Pass the printout's index check: all shown data is covered. */
     proof.checkpoint = (char *)(uintptr_t)a->note;
     return encode_message(&proof.base, &a->lasting, &encoded)
         ? calls->take(calls->arg, encoded, err)

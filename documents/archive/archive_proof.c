@@ -43,7 +43,7 @@ int archive_proof_open(struct year_archive *a, struct bytes message, struct erro
 
 /* ---- entries ---- */
 
-/* Reads past the checkpoint too, to detect a processing block that was recorded meanwhile. */
+/* Requests more entries, even past the checkpoint, to see if texts were hidden meanwhile. */
 static void ask_entries(struct year_archive *a)
 {
     a->replay.from_index = a->last_index + 1;
@@ -157,7 +157,7 @@ static int take_checkpoint(struct year_archive *a, struct bytes message, struct 
     return status == STATUS_OK ? begin_entries(a) : status;
 }
 
-/* An older node has always answered with its newest data. Only a new checkpoint covers that. */
+/* If a node of an old release has answered with its newest data, gets a checkpoint for that. */
 static int take_day(struct year_archive *a, struct bytes message, struct error *err)
 {
     (void)message; /* year_archive.c has already read the day from it. */
@@ -173,7 +173,7 @@ static int take_day(struct year_archive *a, struct bytes message, struct error *
     return STATUS_OK;
 }
 
-/* Asks for the roster of a year that does not exist: that answer has only the current day. */
+/* Begins by reading today's date: GetRoster for a year that does not exist returns only that. */
 int archive_proof_begin(struct year_archive *a)
 {
     a->progress.step = YEAR_ARCHIVE_ENTRIES;

@@ -46,7 +46,7 @@ static void note_reason(struct year_archive *a, const Zhurnal__V1__GetHistoryRes
     }
 }
 
-/* The tables have every lesson of the journals, so the journals' pages are not decoded here. */
+/* GetPage is decoded only for the tables, which already have every lesson of the journals. */
 void archive_shown_note(struct year_archive *a, struct bytes answer)
 {
     const ProtobufCMessageDescriptor *asked = a->calls.next.request->descriptor;
@@ -90,7 +90,7 @@ static void keep_if_shown(struct year_archive *a, struct bytes payload, uint32_t
         return;
     }
     sha256_of(bytes_of(salted.data + SALT_SIZE, salted.size - SALT_SIZE), hash);
-    /* Keep an empty text: the tables show it as empty, but would show an erased one differently. */
+    /* Never erase an empty text: the tables show an erased text differently from an empty one. */
     if (salted.size == SALT_SIZE ||
         (a->shown.size > 0 &&
             bsearch(hash, a->shown.bytes, a->shown.size / SHA256_SIZE, SHA256_SIZE,

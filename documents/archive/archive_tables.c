@@ -68,7 +68,7 @@ static void add_row(void *tab, const struct spreadsheet_value *values, size_t co
     (void)fputs("\r\n", out);
 }
 
-/* The export asks for every page of the year, and some in several pieces. */
+/* Lists each page that the export requests, once. It requests all of the year, some in pieces. */
 static void note_page(struct year_archive *a, const ProtobufCMessage *request)
 {
     if (request->descriptor != &zhurnal__v1__get_page_request__descriptor) {

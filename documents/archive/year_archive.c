@@ -158,7 +158,7 @@ static uint64_t *index_field(const ProtobufCMessage *request, const char *name)
     return field != NULL ? (void *)((char *)(uintptr_t)request + field->offset) : NULL;
 }
 
-/* The archive owns all requests, also those of its export and printouts, so it may change them. */
+/* Makes the next call read at the archive's index. The archive owns every request, so it may. */
 static void pin_next_call(struct year_archive *a)
 {
     uint64_t *as_of = index_field(a->calls.next.request, "as_of_index");
@@ -168,7 +168,7 @@ static void pin_next_call(struct year_archive *a)
     }
 }
 
-/* An older node ignores as_of_index in some calls, and does not say which level it knows. */
+/* Notes the answer's date and level. A node that ignores as_of_index is old, and gets level 0. */
 static void note_answer(struct year_archive *a, struct bytes answer)
 {
     const ProtobufCMessage *request = a->calls.next.request;

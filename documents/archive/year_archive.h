@@ -34,8 +34,8 @@ struct year_archive_options {
     const char *year;
     struct bytes keys; /* The text of log.pub. It is copied. Empty: the keys that the node names. */
     int64_t now_ms;    /* Since 1970 UTC. */
-    /* If this is not NULL, only index.html, README.txt and the files of journal/ and tables/ are
-     * made, and all calls are reads of JournalService. This and `checkpoint` are borrowed. */
+    /* Not NULL: rebuild only index.html, README.txt, journal/ and tables/, with these values of an
+     * archive. All calls are then reads of JournalService. This and `checkpoint` are borrowed. */
     const struct archive_drawn *redraw;
     const char *checkpoint; /* With `redraw`: the checkpoint, as the cluster has signed it. */
 };

@@ -38,7 +38,7 @@ struct export_page {
     const char *least, *most;    /* The range of its scores in OneRoster. */
 };
 
-/* A pupil's result in a subject appears on each page of that subject that the pupil was on. */
+/* A pupil's result in a subject, as read from one page. All the pupil's pages in it have it. */
 struct export_result {
     const struct export_page *page;
     const struct export_person *pupil;
@@ -54,7 +54,7 @@ struct school_export {
     struct school_export_options options;
     struct school_export_counts counts;
     struct lists *lists;
-    const char *school_name; /* The name and the offset are those of today. */
+    const char *school_name; /* The school's name today. The UTC offset below is today's too. */
     int32_t utc_offset_minutes;
     struct lookup known;                  /* The persons and pages of export_names.c. */
     const struct export_person **persons; /* Sorted by name. Their number is counts.persons. */
@@ -70,7 +70,7 @@ struct school_export {
     /* Finds AbsenceExcused and MarksBrought by kind, and MarksBrought by pupil and subject too. */
     struct lookup documents;
     struct oneroster set;
-    struct lookup line_items; /* The written line items of final marks and of brought marks. */
+    struct lookup line_items; /* The ids of the lineItems.csv rows written for period results. */
     struct zip_member *books; /* The workbooks of the finished years. */
     size_t book_count, book_room;
 
@@ -159,7 +159,7 @@ struct export_score {
     uint64_t pupil;
     const Zhurnal__V1__Mark *mark;
     uint32_t day, position, weight;
-    unsigned repeat; /* Numbers several marks in one cell, which a merge of two persons leaves. */
+    unsigned repeat; /* Numbers the marks in one cell. A merge of persons can leave several. */
 };
 void export_score_write(struct school_export *x, const struct export_score *score);
 

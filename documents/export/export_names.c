@@ -163,7 +163,8 @@ static int by_class_and_subject(const void *left, const void *right)
     enum { DECIMAL = 10 };
     const struct export_page *a = *(const struct export_page *const *)left;
     const struct export_page *b = *(const struct export_page *const *)right;
-    const unsigned long grade_a = strtoul(a->owner, NULL, DECIMAL) - 1; /* No grade sorts last. */
+    /* An owner without a grade wraps around in "- 1", and so sorts last. */
+    const unsigned long grade_a = strtoul(a->owner, NULL, DECIMAL) - 1;
     const unsigned long grade_b = strtoul(b->owner, NULL, DECIMAL) - 1;
     int order = numbers_compare(grade_a, grade_b);
     order = order != 0 ? order : collate(a->owner, b->owner);

@@ -18,7 +18,9 @@ static uint32_t until_dismissal(const struct lists *l, uint64_t person, const he
 {
     const Zhurnal__V1__RoleGranted *granted = held_event(grant)->role_granted;
     uint32_t to_day = granted->to_day;
-    const held_fact *first = NULL; /* Corrections follow the first version, and keep its place. */
+    /* The first version of the current dismissal. Its corrections keep its position in the
+     * order. */
+    const held_fact *first = NULL;
     HOLDINGS_EACH (at, l, STAFF_DISMISSED, person, 0) {
         const Zhurnal__V1__StaffDismissed *e = held_event(at->thing)->staff_dismissed;
         first = first == NULL || held_event(at->thing)->replaces == NULL ? at->thing : first;

@@ -33,10 +33,10 @@ enum oneroster_file {
     ONEROSTER_FILES
 };
 
-/* Zero this struct before use. */
+/* The CSV files that are being written. Zero this struct before use. */
 struct oneroster {
     FILE *files[ONEROSTER_FILES]; /* NULL: the file has no row. */
-    bool is_unwanted;             /* Rows are dropped. */
+    bool is_unwanted;             /* No set is needed, so all rows are dropped. */
     bool has_failed;
 };
 

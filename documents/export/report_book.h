@@ -5,7 +5,7 @@
 #include "documents/export/spreadsheet.h"
 #include <zhurnal/v1/report.pb-c.h>
 
-/* Zero this struct before use. */
+/* A report's workbook while it is written. Zero this struct before use. */
 struct report_book {
     struct spreadsheet *book;
     struct spreadsheet_tab *sheet;
@@ -16,7 +16,7 @@ struct report_book {
 int report_book_add(struct report_book *report, const Zhurnal__V1__RunReportResponse *part);
 /* Works like spreadsheet_finish(). At least one message must have been added. */
 int report_book_finish(struct report_book *report, FILE **file, struct error *err);
-/* Must also be called after report_book_finish(). */
+/* Frees the report. It must be called even after report_book_finish(). */
 void report_book_deinit(struct report_book *report);
 
 #endif

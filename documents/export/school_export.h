@@ -17,7 +17,7 @@ struct spreadsheet_sink;
 
 struct school_export_options {
     uint64_t school;
-    uint64_t person; /* The actor. 0: an auditor's certificate. */
+    uint64_t person; /* The person who exports. 0: the caller has an auditor's certificate. */
     Zhurnal__V1__Role role;
     int64_t now_ms; /* Since 1970 UTC. */
     /* For an archive: only the tabs of this year are written, and go to the sink. There is no zip

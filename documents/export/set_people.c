@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-/* The kinds of keys in the lookup table that set_people_write() uses. */
+/* Kinds of keys in the lookup table `seen`, which notes who teaches and who is a guardian. */
 enum { TEACHES = 1, IS_GUARDIAN };
 
 static const char *append(struct school_export *x, const char *list, const char *item)
@@ -18,7 +18,7 @@ void set_people_enrol(struct school_export *x, const char *class_id, uint64_t pe
 {
     char id[WORDS_NAME_SIZE];
     if (span.to != 0 && span.to < span.from) {
-        return; /* A later school order has cancelled this period from its first day. */
+        return; /* The period ends before it begins: a later event has cancelled all of it. */
     }
     snprintf(
         id, sizeof id, "%s-%" PRIu64 "-%" PRIu32 "-%" PRIu32, class_id, person, span.from, span.to);
@@ -28,7 +28,7 @@ void set_people_enrol(struct school_export *x, const char *class_id, uint64_t pe
         {"beginDate", .day = span.from}, {"endDate", .day = oneroster_end(span.to)});
 }
 
-/* Returns all periods of this fact's assignment or group membership, on the first call only. */
+/* Returns the periods of the fact's assignment or membership; none if `seen` has it already. */
 static struct held_spans spans_once(
     struct school_export *x, struct lookup *seen, const held_fact *fact)
 {
@@ -130,7 +130,7 @@ static void write_user(
                 job_format(x->lists, "%" PRIu64, holdings_kept_id(x->lists, link->guardian));
             const bool is_trustee =
                 link->guardian_kind == ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_TRUSTEE;
-            /* Omit restricted guardians: other programs let any agent read the diary. */
+            /* Keep restricted guardians out of `agents`: other programs show agents the diary. */
             agents = link->restricted ? agents : append(x, agents, id);
             restricted = link->restricted ? append(x, restricted, id) : restricted;
             trustees = is_trustee ? append(x, trustees, id) : trustees;

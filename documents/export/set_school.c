@@ -218,8 +218,8 @@ static const Zhurnal__V1__Event *newest_bells(
     return newest;
 }
 
-/* The export has only today's shifts. So it omits a class whose own bells have been ended by a
- * change of shift. */
+/* Lists the classes to which this bell schedule applies. The export has only today's shifts, so a
+ * class is omitted if a later change of its shift has ended this schedule for it. */
 static const char *list_ringing_classes(struct school_export *x, const held_fact *bells)
 {
     const Zhurnal__V1__BellScheduleSet *set = held_event(bells)->bell_schedule_set;

@@ -67,8 +67,8 @@ static const struct export_page *page_of_subject(const struct school_export *x, 
     return NULL;
 }
 
-/* Marks may be brought for a subject or a period that the pupil does not have here. No page has a
- * result for them, so each MarksBrought gets one. A page's result takes priority over it. */
+/* Adds a result for each MarksBrought (marks from another school), because the pupil may have no
+ * page here for that subject or period. If a page has a result too, that one is used. */
 static bool take_brought(struct school_export *x)
 {
     for (const struct lookup_item *at =

@@ -95,7 +95,7 @@ static void end(
         note(l, SECTION_KEPT, assignment,
             SAY(l, ": the journal keeps its own days", ": в журнале останутся прежние даты"));
     } else if (assignment->kind == KIND(GROUP_JOINED) && e->person->is_moved && !is_new) {
-        /* Only the journal knows whether the move ends this group. */
+        /* Do not end the membership here: only the journal knows if the pupil's move ends it. */
         note(l, SECTION_KEPT, assignment,
             SAY(l, ": if the move does not end this, import the file again",
                 ": если перевод не выведет из группы, загрузите файл ещё раз"));
@@ -185,7 +185,7 @@ static void close_held(const struct list_person *pupil, struct held_spans *spans
         struct held_span *span = &spans->at[i];
         if (pupil->leaves_on != 0 && pupil->leaves_on < span->from &&
             (span->to == 0 || pupil->leaves_on < span->to)) {
-            span->to = pupil->leaves_on; /* The node will give this day to the next import. */
+            span->to = pupil->leaves_on; /* The next import will get this end from the node. */
         }
         close_by_leaving(pupil, span);
     }

@@ -116,7 +116,7 @@ static const struct list_year *year_of_days(
     if (year != NULL && last <= year->last_day) {
         return year;
     }
-    /* Without the journal, only the file's own years are known. */
+    /* No error if the journal was not read and the file has no years: the year is unknown. */
     if (!l->options.founds || l->roster->tables[ROSTER_SESSIONS].count > 0) {
         job_fault(l, row->place, "%s",
             SAY(l, "its dates are not within the school year", "Даты выходят за учебный год"));

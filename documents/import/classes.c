@@ -141,7 +141,7 @@ void subjects_plan_row(struct lists *l, struct roster_row *row)
         s->marked = old->marked;
     }
     read_kind(l, row, old, s);
-    /* If the file's rows were renumbered, one subject's marks would get another's name. */
+    /* Refuse to rename a subject to another one's name: the file's ids were probably renumbered. */
     const held_fact *named = MODEL_FIRST(l, MODEL_HELD_SUBJECT, lookup_name(title), 0);
     if (old != NULL && named != NULL && lookup_name(old->name) != lookup_name(title)) {
         job_fault(l, row->place,

@@ -6,7 +6,7 @@
 enum {
     DECIMAL = 10,
     COLUMNS_SHOWN = 60,
-    /* The limit for one sheet: this many rows with data, and as many other rows. */
+    /* The most data rows that are shown of one sheet. The same limit applies to other rows. */
     ROWS_SHOWN = 300,
     ROWS_SHOWN_IN_ALL = 3000,
     ROWS_SHOWN_AT_LEAST = 3,

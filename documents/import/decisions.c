@@ -36,8 +36,8 @@ static bool fits_grade(const struct decision_row *row, uint32_t grade)
     }
 }
 
-/* Proposes a next class or a leaving for a row that names neither. Returns false if the pupil's
- * place in the journal does not change. */
+/* Proposes a next class, or leaving the school, for a row that names neither. Returns false if the
+ * pupil is to stay as the journal has it: in the same class, or gone. */
 static bool propose_place(
     struct decisions *d, struct decision_row *row, const Zhurnal__V1__YearDecided *held)
 {
@@ -134,7 +134,7 @@ static const char *describe(struct decisions *d, const Zhurnal__V1__YearDecided 
     return text;
 }
 
-/* is_said: the decision is in the row's own cell, so the answer `protocol` applies to it. */
+/* Plans the row's YearDecided. is_said: the row states it, so it gets the minutes' number. */
 static void decide(struct decisions *d, struct decision_row *row,
     const Zhurnal__V1__YearDecided *held, bool is_said)
 {
@@ -164,7 +164,7 @@ static void decide(struct decisions *d, struct decision_row *row,
     }
     const char *is = describe(d, e);
     const char *was = describe(d, held);
-    /* While the move has to wait, the number of its order can be stored only in the decision. */
+    /* The next year is not open, so no move is recorded: only the decision can keep the order. */
     if (d->next_year == NULL && row->next.grade != 0 &&
         strcmp(e->order_number, held->order_number) != 0 && e->order_number[0] != '\0') {
         is = job_format(l, SAY(l, "%s, order %s", "%s, приказ № %s"), is, e->order_number);

@@ -28,11 +28,12 @@ struct decisions {
     struct decision_row *rows;
     size_t count, room;
     size_t waiting;   /* Pupils who cannot be moved, because the next year is not opened. */
-    size_t backdated; /* Pupils whose new decision moves them on a past day, chosen by default. */
+    size_t backdated; /* Pupils whom a new decision moves on a past day, as no day was given. */
     struct lookup lookup;
 };
 
-enum { DECISIONS_BY_NAME, DECISIONS_SEEN, DECISIONS_NEXT_CLASS }; /* The keys of `lookup`. */
+/* Kinds of keys in decisions.lookup: pupils by name, pupils already read, next year's classes. */
+enum { DECISIONS_BY_NAME, DECISIONS_SEEN, DECISIONS_NEXT_CLASS };
 
 /* ---- decisions_read.c ---- */
 

@@ -49,7 +49,7 @@ static struct way find_way(struct decisions *d, uint64_t pupil)
     return way;
 }
 
-/* Whether the fact concerns the time after the pupil's enrolment in the year that ends. */
+/* Whether the fact is the pupil's leaving, or is about a class or group of a later year. */
 static bool is_beyond(struct decisions *d, const struct way *way, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
@@ -131,7 +131,7 @@ static void enter(
     struct lists *l = d->l;
     const held_fact *closed = holdings_find(l, KIND(CLASS_CLOSED), class_id, 0);
     const bool has_begun = is_later_class(d, from.of) || holdings_has_lessons(l, class_id);
-    /* A move that only waited for its class was ordered earlier, so it ignores moving_day. */
+    /* A repeated decision's move was ordered earlier, so the user's moving_day does not apply. */
     const uint32_t named = row->is_repeated ? 0 : d->moving_day;
     const uint32_t usual = has_begun ? l->today : 0;
     uint32_t day = max_u32(d->next_year->first_day, named != 0 ? named : usual);
@@ -161,7 +161,7 @@ static void enter(
         holdings_class_name(l, from.of), row->next.grade, row->next.letter, job_day(l, day));
 }
 
-/* Nobody leaves before the year's last day, so the year's results include the pupil. */
+/* Plans the leaving. It is never before the year's last day, so the results include the pupil. */
 static void leave(struct decisions *d, const struct decision_row *row, const struct way *way)
 {
     struct lists *l = d->l;
@@ -197,7 +197,7 @@ static bool has_left_so(struct lists *l, const struct decision_row *row, const s
                     strcmp(holdings_destination(way->left), row->destination) == 0)));
 }
 
-/* Asks, so that an old table does not bring back a pupil who has since moved or left the school. */
+/* The pupil has moved or left since the table's decision. Asks whether the journal stays so. */
 static bool keeps_journal(struct lists *l, const struct decision_row *row, const struct way *way)
 {
     struct job_note *note = decisions_note(l, SECTION_QUESTIONS, row, "%s",

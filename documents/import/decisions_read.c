@@ -21,7 +21,7 @@ static const struct table_field fields[FIELDS] = {
 };
 static const struct table_form form = {fields, FIELDS, NULL};
 
-/* A summary of marks has a column of decisions too, but only this table has the next class. */
+/* Needs the column of the next class too: a summary of marks also has a column of decisions. */
 bool decisions_fit(struct lists *l)
 {
     bool fits = job_answer_is(l, "kind", "decisions");

@@ -8,7 +8,7 @@ enum { WORDS_MAX = 32 };
 
 /* ---- what the journal has ---- */
 
-/* A group from before level 11 or from OneRoster lists no class, so its name or pupils decide. */
+/* Groups from OneRoster or before feature level 11 list no class: then name or pupils decide. */
 static bool is_for_class(struct lists *l, const Zhurnal__V1__GroupFormed *group, uint64_t class_id)
 {
     for (size_t i = 0; i < group->n_class_ids; i++) {

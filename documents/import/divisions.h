@@ -18,9 +18,9 @@ struct division {
     uint64_t id;
     const char *name;
     const char *words;          /* The names of the division and of its subjects. */
-    struct study_group *groups; /* NULL: this is a subject that has no groups in the class. */
-    uint64_t subject;           /* The id of such a subject. It is kept if groups are added. */
-    uint32_t named;             /* Private to divisions.c. */
+    struct study_group *groups; /* NULL: this struct stands for a subject without groups. */
+    uint64_t subject; /* That subject's id, or else 0. It is kept if groups are added later. */
+    uint32_t named; /* Private to divisions.c: a bit for each word of a heading found in `words`. */
     struct division *next;
 };
 

@@ -168,7 +168,7 @@ static bool offer(struct lists *l, const struct list_enrolment *e, bool is_old)
                       : enrolments_usual_day(l, e->where->year, true);
     if (!l->roster->is_set && !is_old && is_usual_move(l, last->of, e->where)) {
         return begin_enrolment(
-            l, e, day); /* A plain list is meant to give each pupil's current class. */
+            l, e, day); /* No question: a plain list gives the pupil's current class. */
     }
     struct job_note *note = people_note_at(l, SECTION_QUESTIONS, e->place, e->person, "%s",
         has_left

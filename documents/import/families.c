@@ -10,8 +10,8 @@ enum { PARENTS_MAX = 8, CHILDREN_OF_PHONE_MAX = 12, NAMESAKES_MAX = 8 };
 
 struct parent {
     const struct likeness *likeness;
-    struct list_person *row; /* NULL in a family of the journal. */
-    uint64_t id;             /* Set only in a family of the journal. */
+    struct list_person *row; /* The parent's row in the files. NULL if from the journal. */
+    uint64_t id;             /* The parent's id. Set only if the family is from the journal. */
 };
 
 /* A child of the files with its parents, or a child of the journal with its diary's readers. */
@@ -30,7 +30,7 @@ bool families_is_parent(const struct list_person *person)
 
 /* ---- by the child ---- */
 
-/* Finds the parent among the child's links, even ended or restricted, to avoid a duplicate. */
+/* Finds the parent among the child's guardians, even former or restricted, to avoid a duplicate. */
 static struct candidates linked_to(
     const struct lists *l, uint64_t child, const struct likeness *parent, bool is_near)
 {
@@ -123,7 +123,7 @@ static void add_parent(
     }
     for (size_t i = 0; i < family->count && parent.row != NULL; i++) {
         if (likeness_same_name(parent.likeness, family->parents[i].likeness)) {
-            if (!parent.row->is_matched) { /* The child has two rows. */
+            if (!parent.row->is_matched) { /* The child is in two rows, so this parent is too. */
                 parent.row->same_as = family->parents[i].row;
             }
             return;
@@ -298,8 +298,8 @@ static void join(struct lists *l, struct list_person *parent, const struct paren
     }
 }
 
-/* Proposes the two children as one family, with one answer for all matching parents. If a program
- * answers for each parent, as earlier releases asked, this function proposes nothing. */
+/* Proposes the two children as one family, with one question for all matching parents. It asks
+ * nothing if a script has already answered for a single parent, as earlier releases required. */
 static void propose(struct lists *l, const struct family *family, const struct agreement *found)
 {
     const char *names = "";
@@ -402,7 +402,7 @@ static bool warn_of_lost_diary(
     return false;
 }
 
-/* The parent is new, unless an answer identifies her with a namesake in the journal or the file. */
+/* Asks if the parent is a namesake from the journal or the file. If not, she is a new person. */
 static void offer_namesakes(
     struct lists *l, const struct family *family, struct list_person *parent)
 {
@@ -447,7 +447,7 @@ static void offer_namesakes(
     note->text = job_format(l, SAY(l, "%s; %s%s", "%s. %s%s"),
         kin_text(l, family, &parent->likeness), said, note->text);
     const char *otherwise = likely != NULL && match_joins_namesakes(l) ? likely : "new";
-    /* Scripts have always continued without this answer, so only the portal waits for it. */
+    /* Only the portal requires this answer: existing scripts rely on the import going on. */
     note->waits_in_portal = warn_of_lost_diary(l, note, &held);
     const char *answer = match_ask(l, note, parent, &held, otherwise);
     for (size_t i = 0; i < count; i++) {

@@ -7,7 +7,7 @@
 
 #define GUARDIAN(kind) ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_##kind
 
-/* Returns the event in force for the pair that has the latest day. NULL: all were voided. */
+/* Returns the event in force with the latest day about this link. NULL: all were voided. */
 static const Zhurnal__V1__Event *last_word(const struct lists *l, uint64_t pupil, uint64_t guardian)
 {
     const Zhurnal__V1__Event *last = NULL;
@@ -77,7 +77,7 @@ static void compare_link(struct lists *l, const struct list_link *link)
         return;
     }
     plan_count_stored(l, THING_PUPILS);
-    /* Somebody else may have opened the diary while the question was on the screen. */
+    /* The user said no, but somebody else may have given this parent access meanwhile. */
     if (link->remark != NULL && job_answer_is(l, remark_key(l, link, "remark"), "no") &&
         reads(last)) {
         note_on(l, SECTION_WARNINGS, link,
@@ -160,14 +160,14 @@ bool guardians_ask_barred(struct lists *l, struct list_link *link)
             "Ребёнок — %s. В строке есть пометка «%s». Мы не знаем, о ком она, и без ответа не "
             "запишем никого из родителей. Открыть дневник этому родителю?"),
         link->pupil->text, link->remark);
-    note->waits_in_portal = true; /* The user could not confirm a preselected choice. */
+    note->waits_in_portal = true; /* No default: the user could not confirm a preselected one. */
     const bool is_read = ask_of_remark(l, note, link, "rights", "no");
     link->remark = NULL;
     return is_read;
 }
 
-/* Asks about a remark like «Отцу сведения не давать». Only the portal waits, as scripts never
- * did. */
+/* Asks about a remark like «Отцу сведения не давать», and returns whether the parent is recorded.
+ * Only the portal requires an answer, because existing scripts give none. */
 static bool passes_remark(struct lists *l, struct list_link *link)
 {
     if (link->remark == NULL) {

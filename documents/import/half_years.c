@@ -34,7 +34,8 @@ static bool is_result_of(
     return is_in_grade && defined != NULL && defined->year == set->year;
 }
 
-/* To be safe, a signed page of a group or of a pupil counts for every grade. */
+/* Whether the subject has final marks or sign-offs in the grade and year of `set`, or the year is
+ * closed. To be safe, a signed page of a group or of a pupil counts for every grade. */
 static bool has_results(struct lists *l, const Zhurnal__V1__HalfYearMarksSet *set, uint64_t subject)
 {
     bool has = false;

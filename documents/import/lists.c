@@ -15,7 +15,7 @@
 
 enum { MOSCOW_MS = 3 * 3600 * 1000 };
 
-/* The structures that must exist before the first allocation from the arena can fail. */
+/* Allocated in one piece, since all of it must exist before an arena allocation can fail. */
 struct whole {
     struct lists lists;
     struct roster roster;
@@ -237,7 +237,8 @@ static void plan_school(struct lists *l)
     marks_plan(l);
 }
 
-/* Without the journal, only errors are certain. If there are any, the questions are shown too. */
+/* Plans only the school and its head. The journal was not read, so only errors are certain: other
+ * notes are dropped, but questions and unread parts are kept if there is an error. */
 static void plan_founding(struct lists *l)
 {
     const bool has_faults = job_has_faults(l);
@@ -282,7 +283,7 @@ static void name_idle_answers(struct lists *l)
     }
 }
 
-/* A list of people has no markup, so markup edits would have no effect on it. */
+/* Reports an error if cells were marked in a list of people, where that would have no effect. */
 static void check_markup_edits(struct lists *l)
 {
     const struct sheet *sheet = l->markups.edits.count > 0 ? l->markups.edits.at->sheet : NULL;

@@ -53,7 +53,7 @@ bool lists_zone(struct lists *lists, int32_t *utc_offset_minutes);
 /* These two return a new reference, or NULL if there is no memory. */
 json_t *lists_preview(const struct lists *lists);
 json_t *lists_imports(struct lists *lists);
-/* Returns the JSON of columns.h in the same way. Call it after lists_compare(). */
+/* Returns a new reference to the sheets' JSON (columns.h), or NULL. Call after lists_compare(). */
 json_t *lists_sheets(struct lists *lists);
 
 /* True if there is no error and no open question. Otherwise there are no entries. */

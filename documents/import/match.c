@@ -264,7 +264,7 @@ static void find_double(struct lists *l, struct list_person *person)
 
 /* ---- by id ---- */
 
-/* Returns the least difference between the person and the names that this id has or had. */
+/* Compares one part of the name with the journal's current one. A former name counts if equal. */
 static enum like change_of(const struct lists *l, const struct list_person *person, unsigned part)
 {
     enum like least = LIKE_OTHER;
@@ -276,7 +276,8 @@ static enum like change_of(const struct lists *l, const struct list_person *pers
     return least;
 }
 
-/* Whether the row has another person's name in the journal, or another row has this id's name. */
+/* Whether ids and names seem mixed up: the journal has the row's name under another id, or another
+ * row of the file has the name that the journal has for this id. */
 static bool is_shifted(const struct lists *l, const struct list_person *person)
 {
     const struct known *own = lookup_first(&l->school->names, LOOKUP_KEY(BY_ID, person->id, 0));
@@ -326,7 +327,7 @@ static void match_by_id(struct lists *l, struct list_person *person)
         changed += parts[part] >= LIKE_NEAR ? 1 : 0;
         other += parts[part] == LIKE_OTHER ? 1 : 0;
     }
-    /* One part of the name or date may change freely if the others identify the person. */
+    /* Whether enough parts are equal to identify the person, so that another part may change. */
     const bool is_proved = parts[LIKE_GIVEN] == LIKE_SAME &&
         (parts[LIKE_BORN] == LIKE_SAME || parts[LIKE_PATRONYMIC] == LIKE_SAME ||
             (parts[LIKE_SURNAME] == LIKE_SAME && parts[LIKE_BORN] == LIKE_UNKNOWN));

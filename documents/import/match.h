@@ -8,25 +8,25 @@
 /* At most COMPARED_MAX people of one key are compared, so thousands of namesakes are not slow. */
 enum { COMPARED_MAX = 64, CANDIDATES_MAX = 3 };
 
-/* The kinds of keys in list_school.names. */
+/* The kinds of keys in the hash table list_school.names. */
 enum {
-    BY_NAME,        /* (name): known */
-    BY_NAME_BORN,   /* (name, date of birth): known */
-    BY_PART_BORN,   /* (surname or given name, date of birth): known */
-    BY_ID,          /* (id): known; the first one has the current name */
-    BY_CLASS,       /* (class): known */
-    ROWS_BY_NAME,   /* (name, date of birth or class): list_person */
-    ROWS_BY_ID,     /* (id in the file): list_person */
-    ADULTS_BY_NAME, /* (name): the list_person of a new adult */
-    FAMILY_OF,      /* (the child's list_person, or 0 and the child's id): a family of families.c */
-    FAMILIES,       /* (a parent's name): a family */
-    PHONES,         /* (telephone): a family, once for each child */
-    QUESTIONS,      /* (a text that may be no name): its question */
+    BY_NAME,        /* Finds people of the journal (struct known) by name. */
+    BY_NAME_BORN,   /* Finds people of the journal by name and date of birth. */
+    BY_PART_BORN,   /* Finds people of the journal by surname or given name, and date of birth. */
+    BY_ID,          /* Finds all names of a person of the journal by id, the current name first. */
+    BY_CLASS,       /* Finds people of the journal by their class. */
+    ROWS_BY_NAME,   /* Finds rows of the files by name, and date of birth or else class. */
+    ROWS_BY_ID,     /* Finds rows of the files (list_person) by the id that the file gives. */
+    ADULTS_BY_NAME, /* Finds the rows of adults who are new to the journal, by name. */
+    FAMILY_OF, /* Finds a family by the child's row, or by 0 and the child's id in the journal. */
+    FAMILIES,  /* Finds families by the name of a parent. */
+    PHONES,    /* Finds families by telephone. Each child has its own struct family. */
+    QUESTIONS, /* Finds the question whether a text is a name, by that text. */
 };
 
 /* A name under which the journal knows or knew a person. */
 struct known {
-    uint64_t id; /* The id that has the person's records. */
+    uint64_t id; /* The person's id. After a merge, the one that was kept. */
     struct likeness likeness;
     bool is_former;
 };
@@ -58,7 +58,7 @@ struct job_note *match_offer(
  * the person with the chosen candidate, and returns the answer. */
 const char *match_ask(struct lists *l, struct job_note *note, struct list_person *person,
     const struct candidates *found, const char *otherwise);
-/* Calls match_offer() and match_ask(). The answer `namesakes` may replace `otherwise`. */
+/* Asks which candidate is the person. The answer `namesakes` may replace the default. */
 void match_ask_who(struct lists *l, struct list_person *person, const struct candidates *found,
     const char *otherwise);
 bool match_joins_namesakes(struct lists *l);
@@ -67,7 +67,7 @@ bool match_joins_namesakes(struct lists *l);
 
 /* Whether this person can be identified only through a child. */
 bool families_is_parent(const struct list_person *person);
-/* Whether the parent would gain nothing if her child were this pupil of the journal. */
+/* Whether the parent would gain no access to a diary if her child were this known pupil. */
 bool families_gains_nothing(struct lists *l, const struct list_person *parent, uint64_t pupil);
 /* Matches the parents. Call it after all other people are matched. */
 void families_match(struct lists *l);

@@ -147,7 +147,8 @@ static void join_group(
     uint32_t day = enrolments_usual_day(l, m->year, !is_first && is_taught(l, division));
     day = day > m->enrolment.from ? day : m->enrolment.from;
     day = day > past.first_free ? day : past.first_free;
-    if (past.span.to != 0 && day <= past.span.from) { /* A span ended by a move cannot be voided. */
+    /* Join a day later: a membership that a move has ended cannot be voided, so it keeps a day. */
+    if (past.span.to != 0 && day <= past.span.from) {
         day = holdings_day_after(past.span.from, 1);
     }
     struct planned *item = PLAN_MAKE(l, GROUPS, m->cell->place, day, GROUP_JOINED);
@@ -201,7 +202,7 @@ static const struct study_group *find_group(const struct member *m, struct divis
     const char *heading =
         usual != NULL && !divisions_has_name(m->cell->heading) ? usual : m->cell->heading;
     const struct study_group *found = divisions_find_group(l, division, heading, text);
-    /* If the heading is only a subject's name, its numbers may be marks, so they form no group. */
+    /* Form a group only if the heading says "group": under a bare subject, numbers may be marks. */
     if (found == NULL && division->subject != 0 && divisions_number(text) != 0 &&
         value_has(m->cell->heading, PEOPLE_GROUP_WORDS) &&
         holdings_pages_of(l, m->enrolment.of, division->subject) == NULL) {
@@ -388,7 +389,7 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
             continue;
         }
         const struct division *own = divisions_of(l, class_id, year->id);
-        /* A division of several subjects may be named by one of them. */
+        /* Find the wanted set of groups by part of its name: one of its subjects is enough. */
         while (division != NULL && own != NULL && own->subject == 0 &&
             strstr(own->name, division) == NULL) {
             own = own->next;
@@ -398,7 +399,7 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
             (struct enrolled){{l, person->person, NULL, holdings_person_name(l, person->person),
                                   holdings_class_name(l, class_id), enrolment, year, NULL},
                 likeness_of_held(l, person)};
-        /* A pupil outside the division is found only by a row that names the class. */
+        /* Index each pupil by class. Index by name alone only if the class has these groups. */
         MODEL_ADD(l, MODEL_ENROLLED, pupil->likeness.keys[LIKE_SURNAME],
             lookup_name(pupil->member.class_name), pupil);
         if (division == NULL || (own != NULL && own->subject == 0)) {
@@ -459,7 +460,7 @@ static struct enrolled *find_enrolled(struct lists *l, const struct listed_perso
     return NULL;
 }
 
-/* Returns the list's year. In spring the portal may show the next year, and sends it as `year`. */
+/* Returns the list's school year: the answer `year` (in spring maybe the next), or the usual. */
 static struct list_year *chosen_year(struct lists *l)
 {
     const char *wanted = job_answer(l, "year");

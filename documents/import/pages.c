@@ -3,7 +3,7 @@
 
 #define OWNER(name) ZHURNAL__V1__PAGE_OPENED__OWNER_##name
 
-/* Returns the page's course. If another system's class has none, its title is the subject. */
+/* Returns the page's row of `courses`. If another system gives none, makes one from the title. */
 static const struct roster_row *course_of(struct lists *l, const struct list_class *page)
 {
     const struct roster_row *row = page->row;
@@ -99,7 +99,7 @@ bool pages_has_class(struct lists *l, const struct list_person *pupil, struct pl
     return pupil->enrolments.count > 0;
 }
 
-/* An individual plan is recorded again in each school year. */
+/* Plans the pupil's IndividualPlanSet for the page. Each school year needs one of its own. */
 static void set_plan(struct lists *l, const struct list_class *page)
 {
     const struct list_person *pupil = page->pupil;
@@ -191,7 +191,7 @@ static bool plan_page(struct lists *l, struct list_class *page)
     }
     opened->subject = page->subject = course->id;
     opened->year = page->year->id;
-    opened->class_id = find_owner(l, page, opened, held); /* All owners share a union. */
+    opened->class_id = find_owner(l, page, opened, held); /* A union: class, group or pupil. */
     if (opened->class_id == 0 || !is_first_page(l, page, opened->class_id)) {
         return false;
     }

@@ -23,7 +23,7 @@ static void put_in_class(struct list_enrolment *e, bool teaches)
 
 /* ---- users ---- */
 
-/* OneRoster's roles that give no rights in the journal become ROLE_AUDITOR within this file. */
+/* Parses a role. In this source file, ROLE_AUDITOR stands for the roles that give no rights. */
 static bool read_role(const char *text, Zhurnal__V1__Role *role)
 {
     static const struct {
@@ -81,7 +81,7 @@ static void read_user(struct lists *l, struct roster_row *row)
     const enum person_name_result result = person_name_join(
         &l->arena, f[COLUMN_FAMILY_NAME], f[COLUMN_GIVEN_NAME], f[COLUMN_MIDDLE_NAME], &name);
     job_check_memory(l);
-    /* The row has an id, so a surname alone is enough. */
+    /* A name of one word is accepted, because the row's id identifies the person. */
     if (l->roster->is_export) {
         name = (struct person_name){
             f[COLUMN_FAMILY_NAME], f[COLUMN_GIVEN_NAME], f[COLUMN_MIDDLE_NAME]};
@@ -245,7 +245,7 @@ static void read_agent(struct lists *l, struct list_person *person, struct list_
 
 static void read_agents(struct lists *l, const struct roster_row *row)
 {
-    /* An export lists restricted guardians in a separate column: other systems let agents read. */
+    /* Our export lists restricted guardians apart, as other systems show all `agents` the diary. */
     const char *at =
         job_format(l, "%s,%s", row->fields[COLUMN_AGENTS], row->fields[COLUMN_RESTRICTED]);
     for (const char *id; (id = field_next_id(l, &at)) != NULL;) {

@@ -10,7 +10,7 @@
 struct people_tables {
     struct lists *l;
     struct shown_table *last;
-    size_t first; /* The index in l->people of the first person of `last`. */
+    size_t first; /* The index in l->people at which the people of the table `last` begin. */
 };
 
 static const char *class_text(struct lists *l, struct class_title title)

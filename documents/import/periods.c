@@ -68,7 +68,7 @@ static void refuse(struct lists *l, struct roster_row *row, const char *text)
 
 /* ---- the file ---- */
 
-/* Returns the last year that has begun by the period's first day, because exams follow the year. */
+/* Returns the last year begun by the period's first day: exams may come after their year ends. */
 static struct list_year *year_of(const struct lists *l, const Zhurnal__V1__PeriodDefined *p)
 {
     struct list_year *found = NULL;
@@ -233,7 +233,7 @@ static void define_all(struct lists *l, struct periods *all)
     }
     for (size_t i = 0; i < all->count; i++) {
         const struct period *other = all->at[i].is_done ? NULL : in_the_way(all, &all->at[i]);
-        if (other != NULL) { /* If the file has `other` too, a note says why it is unchanged. */
+        if (other != NULL) { /* An overlap. If the file has `other` too, a note explains it. */
             (void)job_note(l,
                 other->row != NULL && other->is_done && all->at[i].live != NULL ? SECTION_KEPT
                                                                                 : SECTION_FAULTS,
@@ -245,7 +245,7 @@ static void define_all(struct lists *l, struct periods *all)
     }
 }
 
-/* Notes the grades that have periods, and the periods that the file no longer has. */
+/* Marks the period's grades in its year. Adds a note if only the journal has the period. */
 static void sum_up(struct lists *l, const struct period *period)
 {
     const Zhurnal__V1__PeriodDefined *p = period->live;

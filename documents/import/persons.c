@@ -182,7 +182,7 @@ void persons_register(struct lists *l, struct list_person *person)
 
 /* ---- pupils for whom the files name no class ---- */
 
-/* Other systems often have a grade and courses for a pupil, but no class. */
+/* Derives a class for a pupil without one: other systems often give only a grade and courses. */
 static void imply_class(struct lists *l, struct list_person *pupil)
 {
     struct list_year *year = NULL;

@@ -94,7 +94,7 @@ static const bool has_kinds[SECTION_COUNT] = {[SECTION_FAULTS] = true,
 
 static bool add_note(json_t *array, unsigned section, const struct job_note *note)
 {
-    /* A note about an unread column of parents must not be grouped with one about numbers. */
+    /* Group notes about columns by their whole text, so that different columns stay apart. */
     const bool is_of_column = note->place.row == 0 && note->place.column != 0;
     const char *pattern = !has_kinds[section] ? "" : is_of_column ? note->text : note->pattern;
     char born[NUMBER_SIZE];

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* Each column has two fields. The second is "metadata.grades", OneRoster's way to add a column. */
+/* Each column is accepted under two names, such as "grades" and "metadata.grades". */
 enum { FIELD_COUNT = 2 * ROSTER_COLUMN_COUNT };
 
 struct form {

@@ -31,7 +31,7 @@ static void compare_page(struct lists *l, struct timetable_page *page, bool has_
     page->held = was_said ? page->listed : last != NULL ? last->timetable_set : NULL;
     page->result = page->listed;
     if (!is_dated) {
-        /* A page added after the year's first lessons begins today, so it has missed none. */
+        /* A page added after lessons have begun starts today, so it lacks no past lesson. */
         const bool is_new = holdings_find(l, KIND(PAGE_OPENED), page->id, 0) == NULL;
         page->day =
             enrolments_usual_day(l, page->of_roster->year, last != NULL || (has_begun && is_new));

@@ -189,7 +189,7 @@ static uint64_t first_holder(const struct lists *l, Zhurnal__V1__Role role)
     return holdings_holder(l, role, 0);
 }
 
-/* Registers a member of the office. The head records this, because it may be the secretary. */
+/* Registers a head, deputy or secretary. The head records it: there may be no secretary yet. */
 static void register_officer(struct lists *l, struct list_person *person)
 {
     const struct planned *before = l->plan->last;

@@ -29,7 +29,7 @@ void roster_plan_timetable(struct lists *l);
 void persons_sum_up(struct lists *l);
 /* Plans the school and its head. It runs after all steps, and only with lists_options.founds. */
 void school_found(struct lists *l);
-/* Runs instead of all steps if the answer is kind=groups. It changes no person and no class. */
+/* Plans only group memberships, for the answer kind=groups. It changes no person and no class. */
 void members_plan_alone(struct lists *l);
 
 /* ---- people_read.c ---- */
@@ -44,7 +44,7 @@ bool roster_read_sheets(struct lists *l);
 
 /* ---- years.c ---- */
 
-/* The type of a row of academicSessions that is a year, for value_is(). */
+/* The values of `type` in academicSessions that mean a school year, for value_is(). */
 #define YEARS_TYPE "schoolYear|учебный год"
 
 /* Returns the file's year that includes this day, or NULL. */
@@ -90,7 +90,7 @@ struct list_link *people_link(
 #define people_note_at(l, section, place, person, ...) \
     people_name_in(job_note(l, section, place, __VA_ARGS__), person)
 struct job_note *people_name_in(struct job_note *note, const struct list_person *person);
-/* Returns the class that the answer `class` names. Its grade is 0 if there is none. */
+/* Returns the class that the user has given under the key `class`. Its grade is 0 if none. */
 struct class_title people_usual_class(struct lists *l);
 /* Returns the day that the user typed as the note's answer, or 0: then the question stays open. */
 uint32_t people_typed_day(struct lists *l, struct job_note *note);
@@ -130,21 +130,20 @@ uint32_t enrolments_usual_day(const struct lists *l, const struct list_year *yea
 /* Asks about a parent whose row says that a parent lost the rights. Returns whether to import. */
 bool guardians_ask_barred(struct lists *l, struct list_link *link);
 void guardians_plan(struct lists *l, struct list_person *pupil);
-/* Returns the guardian to whom this fact, listed under GuardianLinked, opens the diary, or 0. */
+/* Returns the guardian whom this fact about a guardian link lets read the diary, or 0. */
 uint64_t guardians_reader_by(const struct lists *l, const held_fact *fact);
 /* Returns the text about guardians for the note on a pupil who is not in the files, or "". */
 const char *guardians_of_missing(struct lists *l, uint64_t pupil);
 
 /* ---- persons.c ---- */
 
-/* Whether something may be planned for this row. */
+/* Whether events may be planned for the row: it is not a duplicate, skipped or uncertain. */
 bool persons_counts(const struct list_person *person);
 /* Registers the person, or corrects the name. A second call does nothing. */
 void persons_register(struct lists *l, struct list_person *person);
 
 /* ---- preview.c ---- */
 
-/* Sets l->digest. */
 void job_digest(struct lists *l);
 
 #endif

@@ -12,11 +12,11 @@
 
 /* ---- the council's work ---- */
 
-/* What an import has recorded of the council's work, so that a deputy can tell such imports apart.
- * The journal does not know from which table an import came: that follows from its facts. */
+/* Describes an import of the teachers' council's decisions, so that a deputy can tell such imports
+ * apart. The journal does not know which table was imported, so that is derived from the facts. */
 
-/* If the facts of an import suggest several steps, the import is named after the last of these,
- * unless the table of that step cannot have all the facts. */
+/* The stages of the council's work, by which an import is named. If its facts suggest several, the
+ * last is used, unless that stage's table cannot have all the facts. */
 enum council_step {
     COUNCIL_NONE,
     COUNCIL_MOVES,
@@ -26,10 +26,10 @@ enum council_step {
     COUNCIL_TENTH,
 };
 
-/* Initialise this struct with zeros. */
+/* What an import's facts say of the council's work. Initialise this struct with zeros. */
 struct undo_council {
     enum council_step step;
-    unsigned ruled_out;   /* Bits, 1 << step: steps whose tables cannot have one of the facts. */
+    unsigned ruled_out; /* Bits, 1 << council_step: the stages that one of the facts contradicts. */
     bool has_other_facts; /* Some facts cannot come from a table of decisions. */
     uint64_t year, pupil;
     const char *protocol, *order;
@@ -68,7 +68,8 @@ static enum council_step step_of(const Zhurnal__V1__YearDecided *decided)
     }
 }
 
-/* A pupil of any grade may repeat the year, but only the results of the year promote one. */
+/* Returns the council's steps, as bits, whose tables cannot have this decision. Repeating the year
+ * fits any grade, but only the results of the year promote a pupil. */
 static unsigned steps_without(const Zhurnal__V1__YearDecided *decided)
 {
     if (promotion_is_admission(decided->decision)) {
@@ -96,7 +97,7 @@ static void add_move(
     }
 }
 
-/* Only an import of decisions records why a pupil leaves, and only from level 11 on. */
+/* Notes a leaving if it is the council's: from feature level 11 on, only those have a reason. */
 static void add_leaving(
     struct lists *l, struct undo_council *council, const Zhurnal__V1__PupilLeft *e)
 {
@@ -152,7 +153,7 @@ static const char *step_name(const struct lists *l, const struct undo_council *c
     }
 }
 
-/* Returns a new reference to the member `council`. NULL: the import is of another kind. */
+/* Returns new JSON for the import's member `council`. NULL: it is no import of decisions. */
 static json_t *undo_council_json(struct lists *l, const struct undo_council *council)
 {
     if (council->step == COUNCIL_NONE || (council->has_other_facts && council->protocol == NULL)) {
@@ -172,8 +173,8 @@ static json_t *undo_council_json(struct lists *l, const struct undo_council *cou
 
 /* ---- voided moves and groups ---- */
 
-/* An import may have voided pupils' moves or memberships. No event undoes a void, so undoing such
- * an import records the facts of these kinds again. */
+/* An import may have voided pupils' moves or group memberships. A void cannot be undone, so the
+ * undo of such an import records the voided facts, which are of these kinds, again. */
 
 static const uint32_t kinds[] = {KIND(PUPIL_ENROLLED), KIND(GROUP_JOINED)};
 enum { KINDS = sizeof kinds / sizeof *kinds };
@@ -193,7 +194,7 @@ static bool has_its_place(struct lists *l, const Zhurnal__V1__Event *e)
     return e->kind_case == KIND(PUPIL_LEFT) || holdings_class(l, holdings_class_in(e)) != NULL;
 }
 
-/* Whether the moves of this pupil that the import has voided still have their classes. */
+/* Whether the pupil's moves that the import voided can be restored: their classes still exist. */
 static bool undo_voids_can(struct lists *l, uint64_t import, uint64_t pupil)
 {
     LOOKUP_EACH (at, holdings_all(l, kinds[0], pupil, 0)) {
@@ -207,7 +208,7 @@ static bool undo_voids_can(struct lists *l, uint64_t import, uint64_t pupil)
 static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
-    const ProtobufCMessage *said = &e->mark_set->base; /* A union: this reads any kind of event. */
+    const ProtobufCMessage *said = &e->mark_set->base; /* Through the union: any kind of event. */
     const bool is_group = holdings_key(l, e).kind == KIND(GROUP_JOINED);
     struct planned *item = plan_make(
         l, is_group ? THING_GROUPS : THING_PUPILS, NOWHERE, e->day, (uint32_t)e->kind_case);
@@ -230,7 +231,7 @@ static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
     }
 }
 
-/* Plans the voided moves again, and the voided memberships of groups that still exist. */
+/* Plans to record again the moves that the import voided, and memberships of existing groups. */
 static void undo_voids_plan(struct lists *l, uint64_t import, uint64_t pupil)
 {
     for (size_t i = 0; i < KINDS; i++) {
@@ -242,7 +243,7 @@ static void undo_voids_plan(struct lists *l, uint64_t import, uint64_t pupil)
     }
 }
 
-/* Leavings are compared by their reason, as their text has another part number in each entry. */
+/* For a PupilLeft, compares only the reason: the number of its text differs in each entry. */
 static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal__V1__Event *b)
 {
     return a->day == b->day && a->kind_case == b->kind_case &&
@@ -251,8 +252,8 @@ static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal_
                 : plan_says_same(l, a, b));
 }
 
-/* Returns the earlier fact of which this one is an undo's copy, or NULL. Several imports may have
- * recorded equal facts, so it chooses the one that the undone import had voided. An undo of release
+/* If an undo recorded `fact` to restore a voided one, returns that original; otherwise NULL. Of
+ * several equal facts it chooses the one that the undone import had voided. An undo by release
  * 0.4.0 does not name that import, and then the newest fact is taken. */
 static const held_fact *restored_as(struct lists *l, const held_fact *fact)
 {
@@ -273,8 +274,8 @@ static const held_fact *restored_as(struct lists *l, const held_fact *fact)
     return named != NULL ? named : newest;
 }
 
-/* Returns the original of a fact that an undo has recorded again, or of a page that has got its
- * former hours back; otherwise the fact itself. So a fact keeps its import, and its position. */
+/* If an undo recorded the fact to restore another, or a page's former hours, returns the original;
+ * otherwise the fact itself. So a restored fact keeps its first import, and its position. */
 static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact)
 {
     const held_fact *origin = fact;
@@ -385,11 +386,11 @@ void undo_list_imports(struct lists *l)
 
 /* ---- what refers to what ---- */
 
-/* The keys of undo.needs are the kind of the event that sets a thing up, and its id. */
+/* Kinds of keys besides those of events. undo.needs uses a creating event's kind, and its id. */
 enum { UNDONE = 1 << 16, NAMED, OF_PUPIL };
 
 struct undo {
-    struct lookup needs; /* The facts in force that need a thing. */
+    struct lookup needs; /* For each class, page and so on: the facts in force that refer to it. */
     struct lookup marks, replaced;
     const held_fact **facts; /* The import's facts, the newest first. */
     size_t count, room;
@@ -422,8 +423,8 @@ static const struct {
 static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
-    const ProtobufCMessage *said = &e->mark_set->base; /* A union: any kind of event. */
-    if (e->kind_case == KIND(FINAL_MARK_SET)) {        /* For why_page_stays(). */
+    const ProtobufCMessage *said = &e->mark_set->base; /* Through the union: any kind of event. */
+    if (e->kind_case == KIND(FINAL_MARK_SET)) { /* why_page_stays() needs a page's final marks. */
         lookup_add(l, &u->needs, LOOKUP_KEY(e->kind_case, e->final_mark_set->page, 0), fact);
     }
     if (said == NULL || marks_has_kind(e)) {
@@ -475,8 +476,8 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
                                     : NULL;
 }
 
-/* A page that is kept also keeps what it got from the import that opened it. The final marks of
- * that import are undone before the page. */
+/* Returns why the page, if `import` opened it, cannot be undone with what that import gave it; or
+ * else NULL. That import's own final marks do not count, as they are undone first. */
 static const char *why_page_stays(
     struct lists *l, const struct undo *u, uint64_t page, uint64_t import)
 {
@@ -500,7 +501,7 @@ static const char *why_page_stays(
     return NULL;
 }
 
-/* Whether a move that is kept has ended this membership. The journal then keeps both. */
+/* Whether a move that is not undone has ended this group membership, which then stays too. */
 static bool is_ended_by_move(struct lists *l, const struct undo *u, const held_fact *joined)
 {
     const struct lookup_key key = holdings_key(l, held_event(joined));
@@ -513,8 +514,8 @@ static bool is_ended_by_move(struct lists *l, const struct undo *u, const held_f
     return false;
 }
 
-/* Whether a later fact depends on this one. A decision is kept if its move is. A move or a leaving
- * is kept with a later decision, and a move into another year with the groups joined there. */
+/* Whether a later fact that is not undone depends on this one. A decision, move or leaving stays
+ * with a later one of these, and a move into another year with the groups joined there. */
 static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
@@ -773,7 +774,7 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
     }
 }
 
-/* Returns one key for a pupil's moves and decisions, and one for groups. Other facts get a = 0. */
+/* Returns the key of the pupil's moves and decisions, or of the pupil's groups. Otherwise a = 0. */
 static struct lookup_key key_of_pupil(struct lists *l, const held_fact *fact)
 {
     const struct lookup_key key = holdings_key(l, held_event(fact));
@@ -822,7 +823,7 @@ void undo_plan(struct lists *l, uint64_t import)
     const struct imports imports = find_imports(l);
     struct undo u = {0};
     import = import == 0 && imports.count > 0 ? imports.at[0]->id.import : import;
-    l->input_mark = (uint16_t)import; /* For restored_as(). */
+    l->input_mark = (uint16_t)import; /* Goes into the entry ids, for restored_as(). */
     for (size_t i = 0; i < l->holdings->fact_count; i++) {
         const held_fact *fact = l->holdings->facts[i];
         if (held_is_in_force(fact)) {
@@ -847,7 +848,7 @@ void undo_plan(struct lists *l, uint64_t import)
     qsort_r(u.facts, u.count, sizeof *u.facts, newest_first, l);
     marks_take_back(l, u.facts, u.count);
     take_back_all(l, &u, import);
-    /* The import cannot know what later files repeated, because repeated facts are not recorded. */
+    /* Warn: later imports did not record what they repeated, so this undo removes that too. */
     if (l->plan->count > 0 && imports.count > 0 && import != imports.at[0]->id.import) {
         job_warn(l, NOWHERE, "%s",
             SAY(l,

@@ -4,7 +4,7 @@
 
 #include "documents/import/model/job.h"
 
-/* Returns the plan's number: that of an interrupted import of the same files, or a new one. */
+/* Returns the import's number: that of an interrupted import of the same files, or a new one. */
 uint64_t undo_import_to_resume(struct lists *l);
 /* Sets l->json to what lists_imports() returns. */
 void undo_list_imports(struct lists *l);

@@ -101,7 +101,8 @@ static const held_fact *held_of_row(
     return held;
 }
 
-/* An older feature level accepted longer years, and the export of such a school must import. */
+/* Whether the journal has a year with these days. An older feature level accepted longer years, and
+ * the export of such a school must import. */
 static bool is_held(struct lists *l, const Zhurnal__V1__SchoolYearOpened *opened)
 {
     const held_fact *held = held_with_days(l, opened->first_day, opened->last_day, 0);

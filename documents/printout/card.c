@@ -10,7 +10,7 @@
 struct work {
     uint64_t pupil;
     const Zhurnal__V1__GetReportCardResponse *card;
-    uint32_t signs; /* Bits: the kinds of marks that the legend explains. */
+    uint32_t signs; /* Bits, 1 << mark_kind: the kinds of marks to explain in the legend. */
 };
 
 static const Zhurnal__V1__Mark *final_of(const Zhurnal__V1__CardSubject *subject, uint64_t period)
@@ -303,8 +303,8 @@ static int take_decision(
         err);
 }
 
-/* The card of a signed year has the subject names as they were signed. The family gets the card, so
- * it has only the current names of persons. */
+/* Requests the council's decision. First it gives the card of a signed year the subject names as
+ * they were signed. Persons keep their current names, because the family gets the card. */
 static int ask_decision(struct printout *printout, struct error *err)
 {
     const struct work *w = printout->work;

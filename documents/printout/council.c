@@ -167,7 +167,7 @@ static int take_results(struct printout *printout, const ProtobufCMessage *reply
         err);
 }
 
-/* Checks the role: a teacher would get only her own debtors, but the lists would seem complete. */
+/* Refuses teachers: they would get only their own pupils' debts, in lists that seem complete. */
 static int take_access(struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
     const Zhurnal__V1__GetAccessResponse *access = (const void *)reply;

@@ -16,7 +16,7 @@
 
 enum { LAST_WEEKDAY = 7, COLUMNS = 5 };
 
-/* A line of the short text: a lesson of the timetable, of the journal, or of both. */
+/* A line of a diary in the older, short form: a lesson of the timetable, the journal, or both. */
 struct line {
     uint32_t day, slot;
     uint64_t page;
@@ -47,7 +47,7 @@ static void add_planned(struct work *w, const Zhurnal__V1__GetTimetableResponse 
     }
 }
 
-/* Homework for a day whose lesson is not recorded yet has no slot. */
+/* Finds the free line for a lesson. Slot 0, as homework has before its lesson, fits any slot. */
 static struct line *find_line(struct work *w, const Zhurnal__V1__DiaryLesson *held)
 {
     for (size_t i = 0; i < w->line_count; i++) {
@@ -229,7 +229,7 @@ static void write_task(struct html *html, const Zhurnal__V1__PageHomework *homew
     }
 }
 
-/* This uses the words of reports. They never change, so the text keeps its hash. */
+/* Writes the planned works in the reports' wording, which never changes, so the hash is stable. */
 static void write_works(struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
     for (size_t i = 0; w->diary->level >= LEVEL_OF_SIGNATURES && i < w->diary->n_planned_works;
@@ -247,7 +247,7 @@ static void write_works(struct html *html, const struct work *w, const Zhurnal__
     }
 }
 
-/* A printout that was printed at an earlier level keeps its text, and so its hash. */
+/* Writes the homework as the diary's feature level did, so an old printout keeps its hash. */
 static void write_homework(
     struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
@@ -270,7 +270,7 @@ static void write_homework(
     }
 }
 
-/* The text does not depend on the day of printing, so it never says that homework is awaited. */
+/* Writes one lesson. It never says that homework is awaited: that depends on the printing day. */
 static void write_hour(struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
     const Zhurnal__V1__DiaryLesson *held = line_at(w, hour->line);
@@ -397,7 +397,7 @@ static int take_timetable(
     return write_week(printout, w, err);
 }
 
-/* The short text names the class of the usual weekdays, so only those days are read again. */
+/* For the older, short form. It was read again for the usual weekdays, whose class it names. */
 static int take_short_diary(
     struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {

@@ -52,7 +52,7 @@ static int take_proof(struct printout *printout, const ProtobufCMessage *reply, 
     }
     printout->checkpoint = memcpy(kept, note, strlen(note) + 1);
     write_page(printout);
-    /* A page without a period is registered for its own day, so it covers no later signing. */
+    /* Without a period, the document is registered for today, so it covers no later signing. */
     return job_end_section(printout,
         (struct document){
             .of = period != NULL ? period->year : printout_school_year(printout, 0)->year,

@@ -50,7 +50,6 @@ void html_mark(struct html *html, const Zhurnal__V1__Mark *mark, struct html_pla
 /* Counts the marks of `html` that `other` lacks at the same place. Both must be closed. */
 size_t html_count_marks_not_in(const struct html *html, const struct html *other);
 
-/* Escapes text for HTML. */
 void html_escape(FILE *out, const char *text);
 
 #endif

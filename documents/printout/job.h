@@ -15,7 +15,7 @@
 
 struct printout;
 
-/* Handles the answer to a call. It makes the next call, or writes and calls job_end_section(). */
+/* Handles a call's answer: makes the next call, or writes output and calls job_end_section(). */
 typedef int (*job_take)(
     struct printout *printout, const ProtobufCMessage *reply, struct error *err);
 
@@ -25,17 +25,17 @@ struct document {
     uint64_t period;        /* For a report card: any period of its year, or 0 if there is none. */
     const char *year_label; /* It is set for a report card, and for the council's lists. */
     uint8_t sha256[SHA256_SIZE];
-    size_t page_begin; /* Where its contents begin in html.page. */
+    size_t page_begin; /* The offset in html.page at which the document's HTML begins. */
 };
 
-/* The signatures of the current section: see signed_state.c. It points into `replies`. */
+/* The sign-offs of the page, diary or list that is being written. It points into `replies`. */
 struct signed_state {
     uint64_t index; /* The last signing that the section shows, or 0 if it shows none. */
-    int64_t at_ms;  /* The time of that signing, or 0 if it is not known. */
+    int64_t at_ms;  /* The time of the signing at `index`, or 0 if it is not known. */
     bool is_open;   /* A page of the section is not signed, or has changed. */
     Zhurnal__V1__Renamed **renamed;
     size_t renamed_count, renamed_room;
-    /* If not 0, the section, `school` and `period` are read as of this index. */
+    /* If not 0: the signing's log index. The data, `school` and `period` are read as of it. */
     uint64_t drawn_at;
     const Zhurnal__V1__GetSchoolResponse *present_school;
     const Zhurnal__V1__PeriodDefined *present_period;
@@ -57,7 +57,7 @@ struct printout {
 
     const Zhurnal__V1__GetSchoolResponse *school; /* The school in the period's year. */
     uint32_t today;                               /* In the school's time zone. */
-    uint32_t level; /* The feature level of the wording. 0: an older node has answered. */
+    uint32_t level; /* The feature level that decides the wording. 0: the node is too old to say. */
     size_t years_tried;
     const Zhurnal__V1__PeriodDefined *period; /* NULL: not known yet, or the printout has none. */
     struct signed_state signed_state;
@@ -70,14 +70,14 @@ struct printout {
 
     struct html html;  /* The bodies of all documents. */
     size_t text_begin; /* Where the current document begins in html.text. */
-    size_t page_begin; /* Where it begins in html.page. */
+    size_t page_begin; /* Where the current document begins in html.page. */
     struct document documents[DOCUMENTS_MAX];
     size_t document_count;
     char title[WORDS_NAME_SIZE]; /* The title of the file. */
     char *style;                 /* The CSS. It is set after all documents are written. */
     uint64_t index;
     int64_t recorded_at_ms;
-    uint64_t read_index;    /* The newest index of all replies. */
+    uint64_t read_index;    /* The highest log index that any reply has reported. */
     uint64_t as_of;         /* All data is read as of this index. 0: it is not known yet. */
     const char *checkpoint; /* A signed note that covers the printout, in an arena, or NULL. */
     uint32_t revision;      /* The revision number of a summary sheet. */
@@ -97,7 +97,6 @@ ProtobufCMessage *job_new(struct printout *printout, const ProtobufCMessageDescr
 /* Makes this request the next call. take() will get its answer. Returns a status. */
 int job_call(struct printout *printout, void *request, job_take take);
 
-/* Makes the first call of the printout itself. */
 int job_begin(struct printout *printout);
 /* Queues one more page or diary, to be printed after this section. */
 void job_add_id(struct printout *printout, uint64_t id);
@@ -124,7 +123,7 @@ int printout_school_ask(
     struct printout *printout, int (*then)(struct printout *printout, struct error *err));
 /* Returns the school's name for a document that ends on this day. */
 const char *printout_school_name(const struct printout *printout, uint32_t last_day);
-/* Whether a planned name has begun since the last entry that the printout shows. */
+/* Whether the school has got a new name, recorded in advance, since the last entry shown. */
 bool printout_school_has_new_name(const struct printout *printout);
 int32_t printout_school_offset(const struct printout *printout, int64_t at_ms);
 /* Returns the class, or NULL if the printout's year has no such class. */
@@ -179,17 +178,17 @@ void signature_write(struct printout *printout, const Zhurnal__V1__GetControlRes
 
 /* ---- signed_state.c: a section as it was signed ---- */
 
-/* Notes that the section shows this signature, or marks that it covers. False: out of memory. */
+/* Notes a sign-off that the section shows, or whose marks it shows. False: out of memory. */
 bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock *lock);
-/* The section is signed only if the page of `control` is. lock: that of its period, or NULL. */
+/* Counts the section as unsigned unless this page is signed. lock: for its period, or NULL. */
 void signed_state_require(struct printout *printout, const Zhurnal__V1__GetControlResponse *control,
     const Zhurnal__V1__PeriodLock *lock);
-/* Sets drawn_at if the section is signed and has not changed since, and then calls then(). If
- * drawn_at is set, the caller asks for its data again, as of that index. */
+/* If the current section is signed and unchanged since, sets drawn_at to the signing's index; the
+ * caller must then read its data again, as of that index. In both cases it calls then(). */
 int signed_state_enter(struct printout *printout, uint64_t year,
     int (*then)(struct printout *printout, struct error *err), struct error *err);
 void signed_state_leave(struct printout *printout);
-/* Whether the result comes from the current data, as those of exams and overall marks do. */
+/* Whether the result is of a period after the year, like exams, and so uses current data. */
 bool signed_state_is_later(
     const struct printout *printout, const Zhurnal__V1__SubjectResult *result);
 /* Returns the class as it was signed, with the current exams and overall marks. NULL: no memory. */
@@ -206,7 +205,7 @@ struct named {
     const char *name; /* The name as the node has returned it. */
 };
 #define NAMED(of, id, name) ((struct named){ZHURNAL__V1__RENAMED__OF_##of, (id), (name)})
-/* Words to print instead of a pupil whom the page does not name. No new name is added. */
+/* A fixed text to print instead of a pupil whom the page does not name. It is never renamed. */
 #define NAMED_NOBODY(words) ((struct named){.name = (words)})
 /* Returns the name of the pupil in a row. If the row's name is NULL, it is «Вне списка». */
 struct named names_of_row(const Zhurnal__V1__PagePupil *row);
@@ -215,12 +214,10 @@ enum name_form { NAME_WHOLE, NAME_SHORT /* Without the patronymic. */, NAME_INIT
 
 void names_put(struct printout *printout, struct named named, enum name_form form);
 void names_put_signer(struct printout *printout, const Zhurnal__V1__PeriodLock *lock);
-/* Writes the name of the class, group or pupil whose page it is. */
 void names_put_owner(
     struct printout *printout, const Zhurnal__V1__PageSummary *page, const char *name);
-/* Writes the name of the class that the printout is about. */
 void names_put_class(struct printout *printout);
-/* Moves each pupil whose signed name is hidden to the place of the present name. */
+/* Gives pupils whose name at signing is now hidden their present name, and sorts the list again. */
 void names_place_hidden(
     const struct printout *printout, Zhurnal__V1__PagePupil **pupils, size_t count);
 
@@ -233,7 +230,7 @@ int decision_ask(
 const Zhurnal__V1__YearDecided *decision_last(const Zhurnal__V1__PupilYear *pupil);
 /* Writes, for example, «перевести в 8 класс условно». grade: the pupil's current one; 0: any. */
 void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint32_t grade);
-/* Both cover the open debts. If `of` is not NULL, they add the settled ones that it was about. */
+/* Both cover the open debts, and settled ones too if they were the ground of the decision `of`. */
 bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);
 void decision_write_debts(
     struct html *html, const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);

@@ -222,7 +222,7 @@ static uint64_t pupil_before_date(struct tables *t, const char *name)
     return has_date && class_tables_fitting(t, t->class->class_id, &row, &found) == 1 ? found : 0;
 }
 
-/* The class is used instead of a date of birth: a name must fit exactly one of its pupils. */
+/* Tables of marks have no dates of birth, so the name must fit exactly one pupil of the class. */
 uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
 {
     struct lists *l = t->l;
@@ -361,8 +361,8 @@ static void find_split_day(struct tables *t)
     t->days = days;
 }
 
-/* Counts the pupil's marks, or his absences, on the day of this lesson, from 0: "5/4" has two.
- * Where a table or a pupil's row comes a second time, its values are the same ones again. */
+/* Returns the position, from 0, of this mark among the pupil's marks of the day ("5/4" has two), or
+ * of this absence among absences. A repeated table or row counts from 0 again. */
 static unsigned position_of(
     struct tables *t, const struct listed_mark *mark, struct old_lesson *lesson)
 {
@@ -482,7 +482,7 @@ static void collect_table(struct tables *t)
         mark->period = mark->day != 0 || value_has_period(mark->period) ? mark->period : t->period;
         counts[mark->day == 0 ? NEW_FINAL : mark->attendance != 0 ? NEW_ABSENCE : NEW_MARK]++;
         t->cell = table_cells_show(t, mark, subject);
-        t->cell->is_left_out = !t->is_waiting; /* record.c clears this if it accepts the value. */
+        t->cell->is_left_out = !t->is_waiting; /* record.c resets it if it records the value. */
         if (!t->is_waiting && t->pupil != 0 && subject != 0 && !table_numbers_hold_back(t, mark)) {
             collect_mark(t, mark, subject);
         }
@@ -500,7 +500,7 @@ static void collect_table(struct tables *t)
 
 bool class_tables_claim(struct lists *l, const struct sheet *sheet)
 {
-    /* This function is also called before the journal is read, and must give the same answer. */
+    /* Use nothing from the journal here: this also runs before it is read, and must agree. */
     if (l->roster->is_set || job_answer_is(l, "kind", "people") ||
         job_answer_is(l, "kind", "groups")) {
         return false;

@@ -10,7 +10,7 @@
 /* The thing in the journal that a name in the file refers to. */
 struct class_answer {
     uint64_t id;           /* 0: its marks are left out, or the question is open. */
-    struct job_note *note; /* NULL if there was nothing to ask. */
+    struct job_note *note; /* The question about the name. NULL if there was nothing to ask. */
 };
 
 /* The first and the last day on which a table has marks, each with a checksum of these marks. */
@@ -28,7 +28,7 @@ struct tables {
     const Zhurnal__V1__SchoolYearOpened *usual_year;
     struct job_choice *years, *subjects, *months;
     const Zhurnal__V1__ClassFormed *last_class; /* The last class that a table had, or NULL. */
-    struct job_note *numbers;                   /* The question of table_numbers.c, or NULL. */
+    struct job_note *numbers; /* The question about numbers that may not be marks, or NULL. */
     /* The table that is being read. A setting that its rows specify themselves may be zero. */
     struct shown_table *shown;
     struct marks_table table;
@@ -37,7 +37,7 @@ struct tables {
     uint64_t table_pupil, table_subject;
     struct value_period period;
     bool is_waiting;    /* The table waits for an answer. */
-    uint32_t split_day; /* The first day, if its marks began in the previous table; else 0. */
+    uint32_t split_day; /* This table's first day, if the previous table has it too; else 0. */
     struct table_days days;
     /* The row that is being read, with its class and its pupil. */
     const struct marked_pupil *row;
@@ -71,13 +71,13 @@ bool table_facts_read(struct tables *t, const struct found_table *found);
 
 /* ---- table_numbers.c ---- */
 
-/* Checks for numbers that may not be marks. Afterwards t->table.odd has the columns held back. */
+/* Finds numbers that may not be marks. t->table.odd then has their columns, which are held back. */
 void table_numbers_check(struct tables *t);
 bool table_numbers_hold_back(const struct tables *t, const struct listed_mark *mark);
 
 /* ---- table_cells.c ---- */
 
-/* Shows the mark of t->pupil in t->shown. `subject` may be 0. */
+/* Adds a cell with the mark of the current pupil to the preview's table. `subject` may be 0. */
 struct shown_cell *table_cells_show(
     struct tables *t, const struct listed_mark *mark, uint64_t subject);
 

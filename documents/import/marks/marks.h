@@ -4,7 +4,7 @@
 
 #include "documents/import/model/model.h"
 
-/* Whether marks_plan() reads this sheet. The roster keeps the sheets lineItems and results. */
+/* Whether marks_plan() reads this sheet. Not for lineItems and results, which l->roster has. */
 bool marks_claims(struct lists *l, const struct sheet *sheet);
 bool marks_are_in_files(struct lists *l);
 /* Plans the old marks. Call it after all other steps. */

@@ -28,7 +28,7 @@ struct old_item {
     enum { OLD_WORK, OLD_MARK, OLD_ABSENCE, OLD_HOMEWORK } kind;
     struct place place;
     uint64_t pupil;           /* 0 if a homework is for all pupils. */
-    struct shown_cell *shown; /* NULL unless it comes from a table. */
+    struct shown_cell *shown; /* Its cell in the preview. NULL unless it is from a class's table. */
     struct old_work *work;
     struct old_value value;
     unsigned slot, weight;
@@ -49,7 +49,7 @@ struct old_lesson {
     unsigned slot;
     const char *topic;
     bool has_roll_call;
-    bool may_be_double; /* A table may mean several lessons of this day. */
+    bool may_be_double; /* The table may mean two or more lessons on this day, not one. */
     struct old_item *first, *last;
     struct old_lesson *next;
 };
@@ -74,39 +74,39 @@ struct old_excuse {
     struct old_excuse *next;
 };
 
-/* The kinds of keys in old_marks.lookup. */
+/* The kinds of keys in the hash table old_marks.lookup. */
 enum {
-    OLD_LESSON_AT,  /* (page, day and slot): old_lesson */
-    OLD_WORK_BY_ID, /* (id): old_work */
-    OLD_ENROLMENTS, /* (pupil): held_spans */
-    OLD_LEFT_OUT,   /* (sentence): how much was left out for that reason */
-    OLD_SEEN,       /* (what a mark is for, pupil): the place of that mark in the file */
-    OLD_COUNTED,    /* (old_lesson, pupil): how many marks the tables have given */
-    OLD_MISSED,     /* (old_lesson, pupil): the same for the absences of its day */
+    OLD_LESSON_AT,  /* Finds an old_lesson by its page, and its day and slot. */
+    OLD_WORK_BY_ID, /* Finds an old_work by its id. */
+    OLD_ENROLMENTS, /* Finds a pupil's enrolment periods (held_spans). */
+    OLD_LEFT_OUT,   /* Finds, by the text of a reason, how many values it has left out. */
+    OLD_SEEN,       /* Finds where the file has a pupil's mark for a lesson, work or period. */
+    OLD_COUNTED,    /* Finds how many marks the tables give a pupil at an old_lesson. */
+    OLD_MISSED,     /* Finds how many absences the tables give a pupil on an old_lesson's day. */
     OLD_LINE_ITEM,  /* (sourcedId) */
-    OLD_BROUGHT,    /* (line item, pupil): old_final */
-    OLD_NAME,       /* (class, pupil or 0): the Person of a pupil */
-    OLD_EXCUSED,    /* (pupil, day): the old_item that gives the reason for that day */
-    OLD_ANSWERED,   /* (text of a question): class_answer */
-    OLD_CHOICES,    /* (year, kind of event): the first job_choice */
-    OLD_NEW,        /* (pupil, page): what is new for the preview; (0): all of these */
-    OLD_SHOWN,      /* (0): the values of the tables, for table_cells_draw() */
-    OLD_VOIDED,     /* (held_fact): the plan voids it */
+    OLD_BROUGHT,  /* Finds the old_final with marks from another school, by line item and pupil. */
+    OLD_NAME,     /* Finds a Person by class and pupil. Pupil 0 lists the whole class. */
+    OLD_EXCUSED,  /* Finds the old_item with the reason for an absence, by pupil and day. */
+    OLD_ANSWERED, /* Finds the class_answer by the text of its question. */
+    OLD_CHOICES,  /* Finds the list of choices for a question, by year and kind of event. */
+    OLD_NEW,      /* Finds the preview's counts of new values by pupil and page. Key 0 lists all. */
+    OLD_SHOWN,    /* Key 0 lists all values of the tables, for table_cells_draw(). */
+    OLD_VOIDED,   /* Tells, by a held_fact's address, that the plan voids that fact. */
     /* The other keys list the journal's facts, also those that were corrected or voided. */
-    HELD_AT_SLOT,   /* (page, day and slot): LessonHeld */
-    HELD_AT_LESSON, /* (lesson or work, kind of event) */
-    HELD_MARK,      /* (lesson or work, pupil): MarkSet */
-    HELD_FINAL,     /* (pupil, period): FinalMarkSet, MarksBrought */
-    HELD_WITHIN,    /* (lesson or work): all that is in force at it */
-    HELD_BY_ID,     /* (lesson or work): its event in force */
-    HELD_EXCUSE,    /* (pupil): AbsenceExcused */
-    HELD_TAUGHT,    /* (page): its first LessonHeld by a teacher; (0): all of these */
+    HELD_AT_SLOT,   /* Finds the LessonHeld facts by page, and day and slot. */
+    HELD_AT_LESSON, /* Finds the facts of a lesson or work, by its id and their kind of event. */
+    HELD_MARK,      /* Finds the MarkSet facts by lesson or work, and pupil. */
+    HELD_FINAL,     /* Finds the FinalMarkSet and MarksBrought facts by pupil and period. */
+    HELD_WITHIN,    /* Finds all facts in force that are recorded at a lesson or work. */
+    HELD_BY_ID,     /* Finds the fact in force that defines a lesson or work, by its id. */
+    HELD_EXCUSE,    /* Finds a pupil's AbsenceExcused facts. */
+    HELD_TAUGHT, /* Finds a page's first LessonHeld by a teacher. Key 0 lists those of all pages. */
 };
 
 struct old_marks {
     struct lists *l;
     struct lookup lookup;
-    struct lookup ended; /* (entry, event): the plan corrects or voids it. */
+    struct lookup ended; /* The facts that the plan corrects or voids, by entry and event. */
     struct old_lesson *lessons, *last_lesson;
     struct old_final *finals, *last_final;
     struct old_excuse *excuses, *last_excuse;
@@ -139,14 +139,14 @@ void old_count_new(
 
 /* ---- school_after.c: the school as it will be after the rest of the import ---- */
 
-/* Indexes the journal's old marks in m->lookup. Returns holdings that have all other facts, and the
- * planned events as if they were recorded. */
+/* Indexes the journal's old marks in m->lookup. Returns the journal as it will be after the import:
+ * all its other facts, and the planned events as if they were recorded. */
 struct holdings *school_after_import(struct old_marks *m);
 
 /* Indexes one fact about old marks. Returns false for a fact of another kind. */
 bool school_file_old_fact(struct old_marks *m, const held_fact *fact);
 
-/* The following functions read l->holdings. */
+/* Returns the pupil's enrolment periods. This and the next functions read l->holdings. */
 const struct held_spans *school_enrolments(struct old_marks *m, uint64_t pupil);
 /* Returns the pupil's class on that day, or NULL. */
 const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day);
@@ -168,7 +168,7 @@ void class_tables_collect(struct old_marks *m);
 /* Shows what each value becomes, in the preview's tables and below the cells of the sheet. Call it
  * after record_old_marks(). */
 void table_cells_draw(struct old_marks *m);
-/* first_day.c. Sets m->kept_from. Returns false if no old mark can be recorded. */
+/* Finds or plans m->kept_from, the first day of use. False: no old mark can be recorded. */
 bool first_day_plan(struct old_marks *m);
 void record_old_marks(struct old_marks *m);
 

@@ -11,10 +11,10 @@
 
 /* ---- the journal's side ---- */
 
-/* The state of one place in the journal, such as a pupil's mark at a lesson. */
+/* What the journal has for one item, such as a pupil's mark at a lesson. */
 struct held_state {
     const held_fact *fact; /* The fact in force, or NULL. */
-    bool was_there;        /* A fact here was voided or corrected. */
+    bool was_there;        /* An earlier fact for this item was voided or corrected. */
 };
 
 static void note_state(struct held_state *state, const held_fact *fact)
@@ -47,8 +47,8 @@ static const char *taken_out(const struct lists *l)
 
 static void add_old(struct lists *l, struct planned *item)
 {
-    /* The secretary may record these two kinds anyway, so her events do not count as copies, and
-     * the head could not undo them. The command line therefore records them as the head. */
+    /* The command line records these two kinds as the head. From the secretary they would count as
+     * her ordinary work, not as copied old records, and the head could not undo them. */
     const bool is_secretarys = item->event->kind_case == KIND(ABSENCE_EXCUSED) ||
         item->event->kind_case == KIND(MARKS_BROUGHT);
     item->rank = is_secretarys && l->options.person == 0 ? RANK_DEPUTY : RANK_OFFICE;
@@ -222,8 +222,8 @@ static bool add_once(struct old_marks *m, struct planned *item, struct held_stat
     return true;
 }
 
-/* On a pupil's own page, stores the text as a part of the entry, so that it can be erased. Returns
- * the text for the event itself, which is then empty. */
+/* On a pupil's own page, stores the text beside the event as a personal text, which can be erased,
+ * and returns "". Otherwise returns `text`, to be stored in the event itself. */
 static char *put_text(struct lists *l, struct planned *item, const Zhurnal__V1__PageOpened *page,
     const char *text, uint32_t *part)
 {
@@ -280,7 +280,7 @@ static void record_mark(struct old_marks *m, const struct old_lesson *lesson,
     set->pupil = old->pupil;
     set->given_for_case = old->work != NULL ? ZHURNAL__V1__MARK_SET__GIVEN_FOR_WORK
                                             : ZHURNAL__V1__MARK_SET__GIVEN_FOR_LESSON;
-    set->lesson = given_for; /* A union: this sets the work too. */
+    set->lesson = given_for; /* `lesson` and `work` share a union, so this sets either. */
     set->slot = old->slot;
     set->weight = old->work != NULL ? 0 : old->weight;
     set->mark = make_mark(m->l, old->value);
@@ -381,7 +381,7 @@ static void leave_lesson_out(
     }
 }
 
-/* Names the absences and latenesses of `taken` that `held` does not have. */
+/* Returns a text that lists the absences and latenesses which `taken` has and `held` lacks. */
 static const char *roll_call_news(struct lists *l, const Zhurnal__V1__AttendanceTaken *taken,
     const Zhurnal__V1__AttendanceTaken *held)
 {
@@ -664,7 +664,7 @@ static void record_final(struct old_marks *m, const struct old_final *final)
     const struct cell cell = {
         final->place, final->pupil, page, earlier(period->last_day, l->today), true};
     const uint32_t day = earlier(cell.day, holdings_day_after(m->kept_from, -1));
-    /* All pages of a subject share one final mark. No lesson's id has the highest bit set. */
+    /* A key by subject, as its pages share one final mark. The top bit keeps it from lesson ids. */
     const uint64_t given_for =
         (page->subject * 0x9E3779B97F4A7C15U + final->period) | UINT64_C(1) << 63;
     if (final->value.kind != MARK_KIND(UNSPECIFIED) &&

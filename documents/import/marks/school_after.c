@@ -62,7 +62,7 @@ static void assume_fact(struct assumed *a, const held_fact *fact)
     Zhurnal__V1__GetRosterResponse *roster = a->roster;
     roster->facts =
         job_grow(a->l, roster->facts, roster->n_facts, sizeof *roster->facts, &a->fact_room);
-    roster->facts[roster->n_facts++] = (held_fact *)(uintptr_t)fact; /* Never modified. */
+    roster->facts[roster->n_facts++] = (held_fact *)(uintptr_t)fact; /* It is only read. */
 }
 
 static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
@@ -71,11 +71,11 @@ static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
     fact->fact = JOB_MESSAGE(a->l, fact);
     fact->fact->ref = JOB_MESSAGE(a->l, event_ref);
     fact->fact->event = event;
-    fact->index = UINT64_MAX; /* The plan comes after all that the journal has. */
+    fact->index = UINT64_MAX; /* So a planned event sorts after every recorded one. */
     assume_fact(a, fact);
 }
 
-/* A move ends the groups of the former class. Here it is assumed to end all the pupil's groups. */
+/* Assumes that a move ends all the pupil's groups, though it ends only the former class's. */
 static void assume_groups_end(struct assumed *a, const Zhurnal__V1__Event *move)
 {
     HOLDINGS_EACH (at, a->l, GROUP_JOINED, move->pupil_moved->pupil, 0) {
@@ -96,7 +96,7 @@ static void assume_person(struct assumed *a, const Zhurnal__V1__Person *person)
         (Zhurnal__V1__Person *)(uintptr_t)person; /* The person is never modified. */
 }
 
-/* Only the first person with an id is used, so the file's names are added before the journal's. */
+/* Adds the file's names before the journal's, because for each id only the first one is used. */
 static void assume_persons(struct assumed *a)
 {
     struct lists *l = a->l;
@@ -149,7 +149,7 @@ struct holdings *school_after_import(struct old_marks *m)
     struct holdings *after = job_array(l, 1, sizeof *after);
     l->holdings = after;
     holdings_take(l, a.roster);
-    after->spans = before->spans; /* The queries below add the plan to these spans. */
+    after->spans = before->spans; /* Recorded periods only: the queries below add planned ones. */
     l->holdings = before;
     return after;
 }

@@ -142,7 +142,7 @@ static struct lacks lacks_of(const struct marks_table *table)
     return lacks;
 }
 
-/* Returns the pupil named above a report, or NULL. Only there are two capitalised words a name. */
+/* Returns the pupil named above a report, or NULL. Any two capitalised words there are a name. */
 static const struct marked_pupil *pupil_of_report(struct tables *t)
 {
     const struct found_table *found = t->table.found;
@@ -291,7 +291,7 @@ static bool settle_period(struct tables *t)
                       "итоговые, то за какой период?")
                 : shown_question(l, t->shown,
                       SAY(l, "for which period are these marks?", "За какой период эти отметки?")),
-            /* Tables of different periods must not share the answer. */
+            /* Ask once for each table, because the tables may be of different periods. */
             .shared_by = is_questioned ? t->shown->key : NULL});
     (void)value_period(value != NULL ? value : "", &t->period);
     return !value_has_period(said);
@@ -313,7 +313,7 @@ static void settle_repeats(struct tables *t)
             .otherwise = "final", .shared_by = t->shown->key});
 }
 
-/* Asks if the numbers are marks. Below subjects they may also be absences, debts or a forecast. */
+/* Asks if the numbers are marks. In subjects' columns they may be absences, debts or a forecast. */
 static void settle_kind(struct tables *t, bool is_explained)
 {
     struct lists *l = t->l;
@@ -381,7 +381,7 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
         }
     }
     for (size_t column = 0; column < found->sheet->width; column++) {
-        /* Release 0.4.0 treated means as unclear cells, so that answer still skips their table. */
+        /* In 0.4.0, means raised the question on unclear cells. Its answer "skip" still applies. */
         t->shown->is_left_out |= t->table.odd[column].text != NULL && shown_skips_unclear(l, found);
     }
     t->is_waiting = shown_finish(l, t->shown, false);

@@ -28,7 +28,7 @@ static void compare_with_scale(struct tables *t, const struct listed_mark *mark)
     }
 }
 
-/* Scripts have never stopped at such numbers, so only the portal waits for the answer. */
+/* Asks what such columns hold. Only the portal requires an answer: existing scripts give none. */
 static struct job_note *ask(struct lists *l, const struct odd_number *odd)
 {
     struct job_note *note = job_note(l, SECTION_QUESTIONS, odd->place,

@@ -9,7 +9,7 @@ static uint64_t recorded_at(const Zhurnal__V1__Event *e)
     case KIND(WORK_SET):
         return e->work_set->lesson;
     case KIND(MARK_SET):
-        return e->mark_set->lesson; /* A union: this reads the work too. */
+        return e->mark_set->lesson; /* `lesson` and `work` share a union, so this is either. */
     case KIND(ATTENDANCE_TAKEN):
         return e->attendance_taken->lesson;
     case KIND(HOMEWORK_SET):

@@ -5,8 +5,8 @@
 
 #include <string.h>
 
-/* An entry has at most 1,000 events, 4,000 texts and 1 MiB. A removal reads many rows, and the
- * validator limits what one entry may read. */
+/* These stay below an entry's limits of 1,000 events, 4,000 texts and 1 MiB. A PersonRemoved counts
+ * as 25 events: it reads many rows, and the validator limits what one entry may read. */
 enum { EVENTS_MAX = 500, PARTS_MAX = 2000, BYTES_MAX = 512 << 10, WEIGHT_OF_REMOVAL = 25 };
 
 /* Events that follow each other, from `first` up to `end`. */
@@ -82,9 +82,9 @@ static Zhurnal__V1__Actor *actor_of(struct lists *l, enum plan_rank rank)
     return actor;
 }
 
-/* Each entry raises the journal's index, so a resumed import repeats no number. But two runs that
- * resume it at once do, and the later one is refused for its id. If the nodes allow only one import
- * at a time, the numbers begin at random, so that the refusal names the true reason. */
+/* Returns the number for the first entry's id: the journal's index, so that a resumed import
+ * repeats no id. Two runs at once would repeat ids, and one would be refused for that. If the nodes
+ * allow only one import at a time, the number is random, so the refusal names that reason. */
 static uint32_t first_number(const struct lists *l)
 {
     return (uint32_t)(l->holdings->last_load.len > 0 ? random_id() : l->holdings->index);
@@ -132,7 +132,8 @@ static void add_entry(struct lists *l, const struct run *run, uint32_t number)
     request->personal = job_array(l, run->parts, sizeof *request->personal);
     for (const struct planned *item = run->first; item != run->end; item = item->next) {
         if (item->part_count > 0) {
-            shift_parts(&item->event->mark_set->base, request->n_personal); /* A union: any kind. */
+            /* `mark_set` is a member of the event's union, so this works for any kind of event. */
+            shift_parts(&item->event->mark_set->base, request->n_personal);
         }
         for (size_t i = 0; i < item->part_count; i++) {
             request->personal[request->n_personal++] = item->parts[i];

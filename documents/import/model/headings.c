@@ -1,5 +1,5 @@
-/* The questions that the finder and the reader of a markup ask about headings, captions and signs.
- */
+/* Asks the user about the headings, captions and signs of a sheet that are not understood when its
+ * tables are found and read. */
 #include "base/time_units.h"
 #include "documents/import/model/shown.h"
 #include "documents/import/model/splits.h"
@@ -155,8 +155,8 @@ static void word_uncertainty(struct lists *l, struct job_note *note, markup_role
     job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "it is one class", "Это один класс"));
 }
 
-/* Gives the note its text and choices. Returns the proposed answer, or NULL. Every file that
- * released versions could import gets a proposed answer, so those imports are not blocked. */
+/* Gives the question its text and choices. Returns the default answer, or NULL. There is a default
+ * wherever a released version imported the file, so that such files still import. */
 static const char *word_question(
     struct lists *l, struct job_note *note, const struct text_question *question)
 {
@@ -222,7 +222,7 @@ static bool is_uncertain_sign(const char *sign)
     return proposal == NULL || strcmp(proposal, "долг") == 0;
 }
 
-/* Without this check, the lessons below the heading would be refused for having no class. */
+/* Asks again if the answer is no class, or the lessons below the heading would be refused. */
 static void check_class_answer(struct lists *l, struct job_note *note)
 {
     const char *answer = note->answer;
@@ -265,7 +265,7 @@ static const char *ask_now(struct lists *l, const struct text_question *question
         if (question->may_be_left_out) {
             return note->answer;
         }
-        job_reopen(l, note); /* Values depend on the answer, so a default is not enough. */
+        job_reopen(l, note); /* Values depend on this, so require the user's own answer. */
     }
     if (note != NULL && is_sign && !note->is_answered && is_uncertain_sign(text) &&
         lookup_claim(l, &l->shown,

@@ -141,7 +141,7 @@ static void list_fact(struct lists *l, const held_fact *fact)
         lookup_add(l, lookup, LOOKUP_KEY(CHILDREN, key.b, 0), fact);
     }
     if (event->kind_case == KIND(PAGE_OPENED) && held_is_in_force(fact)) {
-        const uint64_t owner = event->page_opened->class_id; /* All owners share a union. */
+        const uint64_t owner = event->page_opened->class_id; /* A union: class, group or pupil. */
         lookup_add(l, lookup, LOOKUP_KEY(PAGES_OF, owner, 0), fact);
         lookup_add(l, lookup, LOOKUP_KEY(PAGES_OF, owner, event->page_opened->subject), fact);
     }
@@ -189,7 +189,7 @@ static void list_assignment(struct lists *l, const Zhurnal__V1__Span *s)
     } else {
         const uint32_t kind =
             s->of_case == SPAN_OF(PAGE) ? KIND(TEACHING_ASSIGNED) : KIND(CLASS_TEACHER_ASSIGNED);
-        /* The class and the page share a union. */
+        /* `page` and `class_id` share a union, so s->page is either. */
         lookup_add(l, spans, LOOKUP_KEY(kind, s->page, s->person), s);
     }
 }
@@ -245,7 +245,7 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
     h->request.token = copy->next_token;
     h->request.min_index = copy->index;
     h->is_whole = copy->next_token[0] == '\0';
-    /* The keys depend on the merges, which may come with the last answer. */
+    /* Index the facts only after the last answer: it may have merges, which change persons' ids. */
     for (size_t i = 0; h->is_whole && i < h->fact_count; i++) {
         list_fact(l, h->facts[i]);
     }
@@ -357,7 +357,7 @@ const Zhurnal__V1__Person *holdings_person(const struct lists *l, uint64_t id)
 
 uint64_t holdings_kept_id(const struct lists *l, uint64_t id)
 {
-    enum { MERGES_MAX = 64 }; /* Answers may be of different times, so merges may form a cycle. */
+    enum { MERGES_MAX = 64 }; /* Ends a cycle, which answers of different times may form. */
     for (unsigned i = 0; i < MERGES_MAX; i++) {
         const held_fact *merge = lookup_first(&l->holdings->lookup, LOOKUP_KEY(KEPT_AS, id, 0));
         if (merge == NULL) {
@@ -393,7 +393,7 @@ uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
     return link != NULL ? holdings_key(l, held_event(link->thing)).a : 0;
 }
 
-/* The import checks this itself, because the node has no span for a planned assignment. */
+/* Computed here, because the node reports the days only of recorded assignments, not planned. */
 bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day)
 {
     IN_FORCE_EACH (at, l, STAFF_DISMISSED, person, 0) {
@@ -510,7 +510,7 @@ const struct lookup_item *holdings_given(
     return lookup_all(&l->holdings->spans, LOOKUP_KEY(kind, a, b));
 }
 
-/* Whether the pupil left the school. A move's event would also begin another span in `all`. */
+/* Whether the enrolment ends by leaving school. A move would also begin another one in `all`. */
 static bool ends_by_leaving(const Zhurnal__V1__Span *enrolment, const struct lookup_item *all)
 {
     if (enrolment->n_ended_by == 0) {
@@ -540,7 +540,7 @@ struct held_spans holdings_enrolments(struct lists *l, uint64_t pupil)
             continue; /* The pupil has left before the day of this move. */
         }
         holdings_add_span(l, &enrolments, enrolment);
-        /* The node gives the enrolments that come from a merge last, whatever their days are. */
+        /* Keep the list sorted by day: the node gives the enrolments of a merged person last. */
         for (size_t i = enrolments.count - 1; i > 0 && enrolments.at[i - 1].from > enrolment.from;
              i--) {
             enrolments.at[i] = enrolments.at[i - 1];
@@ -568,7 +568,8 @@ uint64_t holdings_class_of(struct lists *l, uint64_t pupil)
 const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id)
 {
     const held_fact *fact = id != 0 ? holdings_find(l, kind, id, 0) : NULL;
-    return fact != NULL ? held_event(fact)->class_formed : NULL; /* A union: any kind. */
+    /* `class_formed` is a member of the event's union, so this works for any kind of event. */
+    return fact != NULL ? held_event(fact)->class_formed : NULL;
 }
 
 const char *holdings_destination(const held_fact *left)

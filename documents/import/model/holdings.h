@@ -36,14 +36,15 @@ struct holdings {
     uint64_t index;
     uint32_t level;
     bool is_protected;
-    /* Taken from the first answer, because later ones may show only a part of a newer import. */
+    /* The id of the latest entry of any import. It is taken from the first answer, because later
+     * ones may show only a part of a newer import. */
     ProtobufCBinaryData last_load;
     const held_fact **facts; /* All facts of the answers. */
     size_t fact_count, fact_room;
-    const Zhurnal__V1__Person **persons; /* Includes the ids that a merge has dropped. */
+    const Zhurnal__V1__Person **persons; /* All persons, also those merged into another. */
     size_t person_count, person_room;
     struct lookup lookup;
-    struct lookup spans; /* See holdings_given(). */
+    struct lookup spans; /* The periods of enrolments, assignments and roles: holdings_given(). */
 };
 
 /* Returns false if the node is of an earlier release, which gives no enrolments or assignments. */
@@ -87,7 +88,7 @@ static inline bool held_is_after(const held_fact *a, const held_fact *b)
         (a->index == b->index && a->fact->ref->event > b->fact->ref->event);
 }
 
-/* Whether a dismissal would make the journal refuse an open-ended assignment from this day on. */
+/* Whether the person's dismissal forbids an assignment that begins on this day and has no end. */
 bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day);
 
 /* Returns NULL if nobody is registered with this id. */
@@ -98,9 +99,9 @@ uint64_t holdings_kept_id(const struct lists *l, uint64_t id);
 bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);
 /* Whether the person is the head today, and not only an acting one. */
 bool holdings_is_head(const struct lists *l, uint64_t person);
-/* Whether, because of two-factor sign-in, only the head herself may record or void this event. */
+/* Whether two-factor sign-in lets only the head, and no acting head, record or void this event. */
 bool holdings_is_left_to_head(const struct lists *l, const Zhurnal__V1__Event *e);
-/* Notes for holdings_is_left_to_head() that the person is in the office, or is planned to be. */
+/* Notes that the person is or will be head, deputy or secretary, for holdings_is_left_to_head(). */
 void holdings_note_office(struct lists *l, uint64_t person);
 /* Whether a role was ever granted to the person, also by an import that was undone. */
 bool holdings_had_role(const struct lists *l, uint64_t person);
@@ -109,10 +110,10 @@ uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t
 bool holdings_is_taught(const struct lists *l, uint64_t page);
 /* Whether a lesson was held on a page of this class, group or pupil. */
 bool holdings_has_lessons(const struct lists *l, uint64_t owner);
-/* Returns the index of the person's newest record, or 0. It needs lists_options.takes_back. */
+/* The index of the last mark, absence or comment about the person, or 0. Needs takes_back. */
 uint64_t holdings_last_record(const struct lists *l, uint64_t person);
 
-/* Whether the person has a password or has written something. Known only with takes_back. */
+/* Whether the person has a password, a message or the like, or wrote an entry. Needs takes_back. */
 bool holdings_has_acted(const struct lists *l, uint64_t person);
 /* Returns the facts of each GuardianLinked that the person has or had. */
 const struct lookup_item *holdings_links_of(const struct lists *l, uint64_t guardian);
@@ -146,10 +147,10 @@ static inline struct held_span held_open_span(struct held_spans spans)
 void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_span span);
 /* The class to which a PupilEnrolled or PupilMoved leads, or which a PupilLeft leaves. */
 uint64_t holdings_class_in(const Zhurnal__V1__Event *e);
-/* Applies a PupilEnrolled, PupilMoved or PupilLeft that is only planned. Archives of the first
- * format depend on this too. */
+/* Updates `enrolments` by a planned PupilEnrolled, PupilMoved or PupilLeft. Archives of the first
+ * format are computed with this function too, so a change affects them. */
 void holdings_add_move(struct lists *l, struct held_spans *enrolments, const Zhurnal__V1__Event *e);
-/* Returns the node's Spans, by the whole key of the fact that begins them. For roles, `a` is 0. */
+/* Returns the node's periods (Span), by the key of the fact that begins them. For roles, a = 0. */
 const struct lookup_item *holdings_given(
     const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* Returns the enrolment periods of a pupil, sorted by day. */

@@ -11,7 +11,7 @@
 
 struct import_id {
     uint64_t import; /* Milliseconds since 1970. 0: the entry belongs to no import. */
-    uint16_t input;  /* A few bits of a hash: of the files, or of the import that is undone. */
+    uint16_t input;  /* 16 bits of the files' hash or, in an undo, of the undone import's number. */
     uint32_t number; /* Distinguishes the entries of an import. Only 24 bits count. */
     bool is_last;
     bool takes_back; /* The entry undoes another import. */

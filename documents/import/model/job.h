@@ -40,7 +40,7 @@ struct job_choice {
 /* A note of the preview. README.md describes its members. All but `text` may be zero. */
 struct job_note {
     const char *text;
-    const char *pattern; /* Notes with equal patterns have one `kind`: see notes_pattern(). */
+    const char *pattern; /* Notes with the same pattern are grouped: see notes_pattern(). */
     struct place place;
     const char *where; /* The place as text. job_digest() sets it. */
     const char *name, *class_name, *skip;
@@ -49,13 +49,13 @@ struct job_note {
     const char *key, *answer, *input, *about;
     struct job_choice *choices;
     bool is_open, is_answered;
-    bool waits_in_portal; /* For job_ask(): only the command line continues without an answer. */
+    bool waits_in_portal; /* The portal gets no default answer; the command line does. */
     struct job_note *next;
 };
 
 struct job_notes {
     struct job_note *first, *last;
-    size_t count; /* Includes the errors that were too many to keep. */
+    size_t count; /* The number of notes, including errors that were too many to keep. */
 };
 
 enum { JOB_DIGEST_SIZE = 33 };
@@ -69,20 +69,20 @@ struct lists {
     struct workbook book;
     const struct lists_file *xml;        /* The file, if it is XML that is no spreadsheet. */
     const struct table_choices *choices; /* The user's choices for the columns, or NULL. */
-    struct markups markups;              /* `options` uses its answers. */
-    struct people_list people;           /* The rows of plain lists. */
+    struct markups markups;    /* The user's markup of the sheets. It owns options.answers. */
+    struct people_list people; /* The rows of plain lists. */
     struct people_options people_options;
     struct timetable_import *timetable; /* NULL unless the files are a timetable. */
     struct lists_founding founding;
     bool is_unreadable;  /* The files have errors that hide their contents. */
-    uint16_t input_mark; /* Distinguishes this input from most others. */
+    uint16_t input_mark; /* 16 bits of the files' hash, to recognise an interrupted import. */
     uint32_t today;      /* In the school's time zone. */
     struct roster *roster;
     struct holdings *holdings;
     struct list_plan *plan;
     struct list_school *school; /* NULL unless lists_compare() is running: see model.h. */
     struct job_notes sections[SECTION_COUNT];
-    struct shown_table *tables, *last_table; /* See shown.h. */
+    struct shown_table *tables, *last_table; /* The list of the preview's tables (shown.h). */
     struct lookup shown;
     const struct job_note *caption_note; /* The last question about captions, and its sheet. */
     const struct sheet *caption_sheet;
@@ -109,7 +109,7 @@ void *job_copy(struct lists *l, const ProtobufCMessage *message);
 char *job_format(struct lists *l, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Formats a day as "07.03.2015". */
 const char *job_day(struct lists *l, uint32_t day);
-/* Jumps back if the arena was used up by a function outside the import. */
+/* Fails the import by longjmp() if a function outside the import has used up the arena. */
 void job_check_memory(struct lists *l);
 
 /* ---- notes ---- */

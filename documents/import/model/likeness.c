@@ -43,7 +43,7 @@ static size_t letter_size(const char *text)
     return size;
 }
 
-/* Whether one letter is added, left out or changed, two are swapped, or one text is an initial. */
+/* Whether a and b differ by a letter added, lost, changed or swapped, or one is an initial. */
 static bool is_slip(const char *a, const char *b)
 {
     const char *const first = a;

@@ -8,8 +8,8 @@ enum { LIKE_SURNAME, LIKE_GIVEN, LIKE_PATRONYMIC, LIKE_NAMES, LIKE_BORN = LIKE_N
 
 struct likeness {
     const char *names[LIKE_NAMES]; /* Normalised by fold_name(). */
-    const char *loose[LIKE_NAMES]; /* Normalised by fold_loosely(). */
-    uint64_t keys[LIKE_NAMES];     /* Hashes of the loose names, for a lookup. */
+    const char *loose[LIKE_NAMES]; /* Normalised further by fold_loosely(), for similar names. */
+    uint64_t keys[LIKE_NAMES];     /* The hashes of `loose`, for use in lookup keys. */
     uint32_t born;                 /* 0: not known. */
 };
 

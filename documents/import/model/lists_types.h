@@ -19,7 +19,7 @@ struct lists_options {
     bool founds;     /* Only the school and its head are planned, and the journal is not read. */
     bool is_russian; /* The language of all sentences. */
     bool is_large;   /* Use the limits for an export of a whole school (docs/limits.md). */
-    bool takes_back; /* lists_take_back() will follow, and needs to know who has records. */
+    bool takes_back; /* For an undo: also read which persons have records in the journal. */
     int64_t now_ms;
     const json_t *answers; /* An object of strings, or NULL. */
 };
@@ -27,10 +27,10 @@ struct lists_options {
 /* A file, or pasted text. The name is shown, and tells which table of a roster a CSV file is. */
 struct lists_file {
     const char *name;
-    struct bytes content; /* One of several files may lack data, and is then listed as unread. */
+    struct bytes content; /* If it is one of several files, .data may be NULL: it is not read. */
 };
 
-/* What lists_compare() has found in the files, with lists_options.founds. */
+/* The school and head that lists_compare() has found in the files, if options.founds is set. */
 struct lists_founding {
     const char *name; /* The school's name, or NULL if the files have none. */
     uint64_t head;

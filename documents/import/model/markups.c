@@ -10,7 +10,7 @@ enum { DECIMAL = 10, SHEETS_TRIED = 20, SAVED_MAX = 50, LIKE_CELLS_MAX = 12, LIK
 
 enum { WORK_MAX = 200000000 };
 
-/* The compiler does not list the included JSON file as a dependency, so the Makefile does. */
+/* Embeds the built-in markups. The compiler omits this dependency, so the Makefile lists it. */
 __asm__(".pushsection .rodata\n"
         ".globl markups_ready\n"
         "markups_ready: .incbin \"documents/import/model/ready_markups.json\"\n"
@@ -47,7 +47,8 @@ static size_t read_markup_edit(const char *key, const json_t *role, struct marku
     return strcmp(end, reaches[REACH_BLANK]) == 0 && edit->role == AS_NONE ? number : 0;
 }
 
-/* `sheet` is NULL for the user's own edits. Saved edits apply to it, `shift` rows further down. */
+/* Adds the markup edits among `answers` to m->edits. Those of a saved markup are applied to
+ * `sheet`, `shift` rows further down. For the user's own edits, `sheet` is NULL. */
 static void take_markup_edits(struct markups *m, json_t *answers, const struct workbook *book,
     const struct sheet *sheet, int64_t shift, struct notes *notes)
 {
@@ -84,7 +85,7 @@ static void take_markup_edits(struct markups *m, json_t *answers, const struct w
         edit.page_top =
             last != NULL && last->sheet == edit.sheet ? last->page_top : like_pages_top(edit.sheet);
         if (edit.reach < REACH_EACH && range->bottom + shift <= 0) {
-            continue; /* The edit is for a row of the title that this file lacks. */
+            continue; /* This file has fewer title rows, so the edit's rows do not exist. */
         }
         if (edit.reach < REACH_EACH) {
             range->top = range->top + shift > 0 ? (uint32_t)(range->top + shift) : 1;
@@ -186,7 +187,7 @@ bool markups_take(
     json_t *ready = json_loads(may_be_grid && book->count > 0 ? markups_ready : "[]", 0, NULL);
     const char *saved = text_of(answers, "markups");
     m->answers = own != NULL ? json_copy(own) : json_object();
-    /* A teaching load is read as a timetable, and its cells show which of the two it is. */
+    /* Treat kind=teaching as kind=timetable: one reader takes both, and tells them by the cells. */
     const bool has_kind = strcmp(kind, "teaching") != 0 ||
         json_object_set_new(m->answers, "kind", json_string("timetable")) == 0;
     m->saved = json_loads(saved[0] != '\0' ? saved : "[]", 0, NULL);
@@ -263,7 +264,7 @@ static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
     for (size_t at = 0; at < sheet->width && json_object_size(like) < LIKE_CELLS_SAVED; at++) {
         const struct place place = sheet_place(sheet, row, at);
         const char *text = sheet_text(sheet, row, at);
-        /* The next file will have other days, so days do not identify the layout. */
+        /* Do not recognise the layout by cells with days: the next file will have other days. */
         const bool is_day =
             strpbrk(text, "0123456789") != NULL && !like_pages_are_twins(text, "5А");
         if (text[0] != '\0' && (!is_day || json_object_size(like) == 0)) {

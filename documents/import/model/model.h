@@ -8,8 +8,8 @@
 #include "documents/import/model/roster.h"
 #include "documents/tables/person_name.h"
 
-/* A school year: the `thing` of a row of academicSessions. A period's row has its own id, but
- * points to its year. */
+/* A school year. In a roster, the year's row of academicSessions points to it by `thing`. So do the
+ * rows of its periods, although they have ids of their own. */
 struct list_year {
     uint64_t id;
     uint32_t first_day, last_day;
@@ -20,7 +20,7 @@ struct list_year {
     struct list_year *next;
 };
 
-/* The `thing` of a row of classes: a class, or a page of the journal. */
+/* A class, or a page of the journal. In a roster, its row of `classes` points to it. */
 struct list_class {
     uint64_t id; /* The id of the class or the page. */
     struct place place;
@@ -38,7 +38,7 @@ struct list_class {
     struct list_class *next;
 };
 
-/* A person of the files. In a roster, it is the `thing` of a row of users. */
+/* A person of the files. In a roster, the person's row of `users` points to it. */
 struct list_person {
     uint64_t id; /* The id in the journal, after match_people(). */
     struct place place;
@@ -52,7 +52,8 @@ struct list_person {
     const char *text, *key, *skip;
     const struct roster_row *row;       /* NULL in a plain list. */
     const struct listed_person *listed; /* Set only in a plain list, and not for a parent. */
-    const char *uncertainty, *phone;    /* As in struct listed_parent. */
+    /* The file's text if it does not look like a name, and the telephone. Each may be NULL. */
+    const char *uncertainty, *phone;
     struct likeness likeness;
     struct list_class *homeroom;     /* The last class that the file names for a pupil. */
     struct list_person *child;       /* The pupil in whose row this parent is listed. */
@@ -71,7 +72,7 @@ struct list_enrolment {
     struct list_class *where;
     struct list_person *person;
     bool teaches;
-    bool is_hint;        /* Any other enrolment on those days overrides this one. */
+    bool is_hint;        /* Only a fallback: any other enrolment on the same days overrides it. */
     uint32_t begin, end; /* 0: the file does not say. `end` is 0 too if the year ends first. */
     size_t number;       /* The position in the file. */
 };
@@ -80,38 +81,38 @@ struct list_link {
     struct place place;
     struct list_person *guardian, *pupil;
     bool is_restricted, is_trustee;
-    bool is_refused;    /* The answer about a remark refuses access. Existing access is kept. */
-    const char *remark; /* As in struct listed_person, unless it has been asked about. */
+    bool is_refused;    /* The user has refused this parent access. Existing access is kept. */
+    const char *remark; /* Text that may say who must not read the diary. NULL once asked about. */
 };
 
-/* The kinds of keys in list_school.lookup. */
+/* The kinds of keys in the hash table list_school.lookup. */
 enum {
-    MODEL_CLASS_BY_NAME, /* (year, name): list_class */
-    MODEL_OWNER,         /* (id): the place of the person, class or group that has it */
-    MODEL_ENROLMENTS,    /* (list_person): list_enrolment, by their first days */
-    MODEL_LINKS,         /* (the pupil's list_person): list_link */
-    MODEL_TEACHERS,      /* (list_class): list_enrolment */
-    MODEL_PERSON_BY_ID,  /* (id): list_person */
-    MODEL_SUBJECT,       /* (id): the row that has this subject */
-    MODEL_HELD_SUBJECT,  /* (name): held_fact */
-    MODEL_HELD_CLASS,    /* (year, name): held_fact */
-    MODEL_DAYS,          /* (day, or 0 for all): the planned days of the calendar */
-    MODEL_REPAIRED,      /* (day, event of the journal): the plan corrects it */
-    MODEL_BELLS,         /* (0): all planned bells; (1, for whom and when): one of them */
-    MODEL_DATED,         /* (0, planned bells): the file gives their day */
-    MODEL_CLASS_BY_ID,   /* (id): the list_class of a class */
-    MODEL_GROUP,         /* (id): the first page of a group */
-    MODEL_HELD_GROUP,    /* (year, name): held_fact */
-    MODEL_PAGE_BY_ID,    /* (the id that the file gives): list_class */
-    MODEL_UNCERTAIN,     /* (id): a list_person who may be this person of the journal */
-    MODEL_PAGE,          /* (owner, subject): list_class */
-    MODEL_DIVISIONS,     /* (class, or class and subject): a division of divisions.h */
-    MODEL_GROUP_HAS,     /* (group, class): the group has a pupil of that class */
-    MODEL_COLUMN,        /* (class, a column of groups): its divisions */
-    MODEL_MEMBER,        /* (pupil, division): the group that the file names */
-    MODEL_ENROLLED,      /* (surname, the name of a class or 0): a pupil of members.c */
-    MODEL_SAID,          /* (what a note is about): the note */
-    MODEL_ASSIGNMENTS,   /* Add the kind of the assignment's event. (its two ids): held_spans */
+    MODEL_CLASS_BY_NAME, /* Finds a list_class by its year and name. */
+    MODEL_OWNER,         /* Finds where the file defines the person, class or group with an id. */
+    MODEL_ENROLMENTS,    /* Finds the list_enrolments of a list_person, sorted by first day. */
+    MODEL_LINKS,         /* Finds the links to guardians (list_link) of a pupil's list_person. */
+    MODEL_TEACHERS,      /* Finds the teachers' list_enrolments of a list_class. */
+    MODEL_PERSON_BY_ID,  /* Finds a list_person by id. */
+    MODEL_SUBJECT,       /* Finds the file's row of a subject, by the subject's id. */
+    MODEL_HELD_SUBJECT,  /* Finds the journal's fact of a subject, by name. */
+    MODEL_HELD_CLASS,    /* Finds the journal's fact of a class, by year and name. */
+    MODEL_DAYS,          /* Finds the planned calendar events of a day. Key 0 lists all. */
+    MODEL_REPAIRED, /* Tells, by day and event, that the plan corrects an event of the journal. */
+    MODEL_BELLS,    /* Key 0 lists all planned bell schedules. Key 1 and a hash find one of them. */
+    MODEL_DATED,    /* Tells that the file gives the first day of a planned bell schedule. */
+    MODEL_CLASS_BY_ID, /* Finds the list_class of a class, not of a page, by id. */
+    MODEL_GROUP,       /* Finds a group's first page in the files, by the group's id. */
+    MODEL_HELD_GROUP,  /* Finds the journal's fact of a group, by year and name. */
+    MODEL_PAGE_BY_ID,  /* Finds the list_class of a page, by the id that the file gives. */
+    MODEL_UNCERTAIN,   /* Finds a list_person who may be the journal's person with this id. */
+    MODEL_PAGE,        /* Finds the list_class of a page, by its owner and subject. */
+    MODEL_DIVISIONS,   /* Finds a class's sets of groups (struct division): all, or by subject. */
+    MODEL_GROUP_HAS,   /* Tells, by group and class, that the group has a pupil of that class. */
+    MODEL_COLUMN,   /* Finds the divisions into groups that a column means, by class and column. */
+    MODEL_MEMBER,   /* Finds the group that the file names, by pupil and division. */
+    MODEL_ENROLLED, /* Finds the journal's pupils by surname, and class name or 0 (members.c). */
+    MODEL_SAID,     /* Finds a note by what it is about, so that it is added only once. */
+    MODEL_ASSIGNMENTS, /* Plus an event's kind: finds an assignment's periods by its two ids. */
 };
 
 enum { MODEL_SLOT_MAX = 20 };
@@ -124,13 +125,12 @@ struct list_school {
     size_t enrolment_count, enrolment_room;
     struct list_link **links;
     size_t link_count, link_room;
-    uint32_t day;           /* The day of enrolments and moves, if an answer gives it. */
-    unsigned parts_in_file; /* Bits: the parts of a likeness that some row has. */
+    uint32_t day; /* The day of enrolments and moves, if the user has given one; else 0. */
+    unsigned parts_in_file; /* Bits, 1 << LIKE_*: the parts of name and birth that any row has. */
     struct lookup lookup;
-    struct lookup names; /* See match.h. */
+    struct lookup names; /* People by name, id and so on. match.h has the kinds of keys. */
 };
 
-/* Short forms of the functions of lookup.h, for list_school.lookup. */
 #define MODEL_ADD(l, kind, a, b, thing) \
     lookup_add(l, &(l)->school->lookup, LOOKUP_KEY(kind, a, b), thing)
 #define MODEL_FIRST(l, kind, a, b)    lookup_first(&(l)->school->lookup, LOOKUP_KEY(kind, a, b))

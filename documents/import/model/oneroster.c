@@ -78,7 +78,8 @@ static void take_in(struct lists *l, enum roster_table table, const char *id)
     }
 }
 
-/* An ended role is skipped, or it would apply from today. Enrolments date pupils and teachers. */
+/* Whether the row's role has ended. Such a row is skipped, or the role would apply from today.
+ * Pupils and teachers are exempt, because their dates come from their enrolments. */
 static bool is_former_assignment(struct lists *l, const struct roster_row *row)
 {
     const uint32_t last = value_is(row->fields[COLUMN_ROLE], "student|teacher|parent|guardian")

@@ -117,7 +117,7 @@ bool plan_add(struct lists *l, struct planned *item)
         holdings_note_office(l, item->event->role_granted->person);
     }
     if (l->options.founds && item->rank != RANK_FOUNDER) {
-        return true; /* The rest of the file is only checked. */
+        return true; /* While a school is created, its other events are checked but not planned. */
     }
     item->joins = plan->is_joining && plan->has_joined;
     plan->has_joined = plan->is_joining;
@@ -157,7 +157,7 @@ bool plan_open_page(struct lists *l, const struct new_page *page)
     opened->two_week_hours = page->two_week_hours;
     opened->owner_case = page->group != 0 ? ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP
                                           : ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID;
-    opened->class_id = page->group != 0 ? page->group : page->class_id; /* A union. */
+    opened->class_id = page->group != 0 ? page->group : page->class_id; /* One union holds both. */
     return plan_add(l, item);
 }
 

@@ -29,13 +29,13 @@
 enum plan_thing { PLAN_THINGS(PLAN_THING) THING_COUNT };
 #undef PLAN_THING
 
-/* Who may record an event. Each rank but the founder may also record what the lower ranks may. */
+/* The lowest role that may record an event. Higher ones may too, except the founder. */
 enum plan_rank { RANK_OFFICE, RANK_DEPUTY, RANK_HEAD, RANK_HEAD_HERSELF, RANK_FOUNDER };
 
 enum { PLANNED_PARTS_MAX = 5 };
 
 struct planned {
-    enum plan_thing thing; /* LESSONS and FINALS share no entry with other things. */
+    enum plan_thing thing; /* What the preview counts it as. LESSONS and FINALS get own entries. */
     enum plan_rank rank;   /* PLAN_MAKE() sets it by the kind of the event. */
     struct place place;
     Zhurnal__V1__Event *event;
@@ -58,7 +58,7 @@ struct list_plan {
     size_t entry_count, entry_room;
 };
 
-/* Makes an event with an empty message of this kind. It is not in the plan yet. */
+/* Allocates a planned event of this kind, with empty fields. plan_add() adds it to the plan. */
 #define PLAN_MAKE(l, thing, place, day, kind) plan_make(l, THING_##thing, place, day, KIND(kind))
 struct planned *plan_make(
     struct lists *l, enum plan_thing thing, struct place place, uint32_t day, uint32_t kind);
@@ -75,7 +75,7 @@ struct planned *plan_opposite(
 
 enum plan_rank plan_rank_of(uint32_t kind);
 bool plan_may(const struct lists *l, enum plan_rank rank);
-/* Adds the event. If the user may not record it, counts it for a deputy and returns false. */
+/* Adds the event. If the user may not record it, only counts it as withheld, and returns false. */
 bool plan_add(struct lists *l, struct planned *item);
 /* Counts something of the file that the journal has already. */
 void plan_count_stored(struct lists *l, enum plan_thing thing);
@@ -99,7 +99,7 @@ bool plan_can_keep(struct lists *l, uint32_t level, struct place place, const ch
 struct new_page {
     struct place place;
     uint64_t id, year, subject, class_id;
-    uint64_t group, division; /* Both may be 0. */
+    uint64_t group, division; /* The group, and its set of groups. Both may be 0. */
     const char *group_name, *division_name;
     uint32_t two_week_hours;
 };
@@ -115,7 +115,7 @@ static inline char *plan_text(const char *text)
     return (char *)(uintptr_t)text;
 }
 
-/* entries.c: cuts the plan into entries. */
+/* Splits the planned events into the entries that will be appended. It is in entries.c. */
 void plan_cut(struct lists *l);
 
 #endif

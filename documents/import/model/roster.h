@@ -42,7 +42,7 @@ struct roster_row {
     /* The journal's id for a row with a sourcedId. It changes if the thing is matched by its
      * name. */
     uint64_t id;
-    void *thing; /* The struct of model.h that is made from the row, or NULL. */
+    void *thing; /* The list_year, list_class or list_person made from the row, or NULL. */
     struct roster_row *next;
 };
 
@@ -70,7 +70,7 @@ struct roster {
 #define ROSTER_EACH(row, l, table)                                                    \
     for (struct roster_row * (row) = (l)->roster->tables[table].first; (row) != NULL; \
          (row) = (row)->next)
-/* Iterates over the rows that are not left out. */
+/* Iterates over a table's rows, and skips those with is_left_out. */
 #define ROSTER_EACH_TAKEN(row, l, table)                                                     \
     for (struct roster_row * (row) = roster_skip_left_out((l)->roster->tables[table].first); \
          (row) != NULL; (row) = roster_skip_left_out((row)->next))

@@ -4,7 +4,7 @@ enum { ROWS_MAX = 400, CELLS_MAX = 20000 };
 
 /* ---- ranges ---- */
 
-/* An empty cell shows its role only where being empty has a meaning: no value, or no detail. */
+/* Returns the cell's role for the screen. An empty cell has one only as a value or a detail. */
 static markup_role role_shown(const struct sheet *sheet, size_t row, size_t column)
 {
     const markup_role role = markup_role_at(sheet, row, column);

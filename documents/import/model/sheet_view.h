@@ -10,7 +10,7 @@
 
 enum { SHEET_VIEW_RANGES_MAX = 200 };
 
-/* Returns the first roles as pairs ["C2:T2", "day"]. As markup edits they would change nothing. */
+/* Lists up to SHEET_VIEW_RANGES_MAX ranges with their present roles, as ["C2:T2", "day"]. */
 json_t *sheet_view_ranges(const struct sheet *sheet, struct notes *notes);
 /* Returns the filled cells of book->sheets[index], from the row with the number `from` on. If it is
  * 0, they begin at the top, or near the first value if that is far below. */

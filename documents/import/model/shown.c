@@ -8,7 +8,7 @@
 #include <string.h>
 
 enum {
-    /* After this many cells, the remaining tables show only their first rows. */
+    /* Once the preview has this many cells, further tables show only ROWS_SHOWN_AT_LEAST rows. */
     CELLS_SHOWN = 30000,
     ROWS_SHOWN = 100,
     ROWS_SHOWN_AT_LEAST = 3,
@@ -135,7 +135,7 @@ const char *shown_settle(struct lists *l, struct shown_table *table, struct show
     return table->is_left_out ? NULL : setting.value;
 }
 
-/* Omits the file, which the portal names once. It keeps the sheet, as another may be on screen. */
+/* Formats a place. The portal names the file once, but may have another sheet on screen. */
 static const char *place_text(struct lists *l, struct place place)
 {
     place.file = NULL;
@@ -230,7 +230,7 @@ bool shown_settle_class(
             found->own.class_title.grade != 0, classes_to_choose(l, may_be_none), .input = "class",
             .question =
                 shown_question(l, table, SAY(l, "which class is this?", "Какой это класс?")),
-            /* A heading such as «Прибывшие» may be repeated below each class. */
+            /* A heading like «Прибывшие» may recur below each class, so ask once for each class. */
             .shared_by = found->unknown != NULL && !found->is_first
                 ? job_format(l, "%s|%u%s", found->unknown, above->grade, above->letter)
                 : table->key});
@@ -352,7 +352,7 @@ static size_t describe_cells(
     return rows * (width + 1);
 }
 
-/* Each cell is one value, but a list of people has one in each row. */
+/* Adds the table's counts to `object`. It counts cells, or rows in a list of people. */
 static void describe_counts(struct lists *l, json_t *object, const struct shown_table *table)
 {
     size_t read = 0;
@@ -376,7 +376,7 @@ static void describe_counts(struct lists *l, json_t *object, const struct shown_
     (void)json_object_set_new(object, "summary", json_string(clean(l, table->summary)));
 }
 
-/* A workbook may have hundreds of tables, so each list of choices is written once. */
+/* Returns the list's index in "choices". Hundreds of tables may share it, so it is written once. */
 static json_int_t describe_choices(struct lists *l, const struct job_choice *choices)
 {
     const struct lookup_key key = LOOKUP_KEY(SHOWN_CHOICES, (uintptr_t)choices, 0);

@@ -6,7 +6,7 @@
 #include "documents/import/model/job.h"
 #include "documents/tables/finder.h"
 
-/* The kinds of keys in lists.shown. */
+/* The kinds of keys in the hash table lists.shown, which indexes the preview's tables. */
 enum {
     SHOWN_ROW,
     SHOWN_COLUMN,
@@ -28,12 +28,12 @@ struct shown_setting {
     const char *value;          /* The value of one of the choices, or NULL if unknown. */
     bool is_own;                /* True if the table's own heading gives it; else it is a guess. */
     struct job_choice *choices; /* Several settings may share them. */
-    const char *input;          /* As in a note. */
-    const char *question;       /* The question to ask if the value is unknown. */
-    const char *otherwise;      /* The default answer. NULL: the question blocks the import. */
-    const char *shared_by;      /* Tables with the same text here share the question. */
-    struct job_note *note;      /* Set it if the question has been asked already. */
-    const char *key;            /* shown_settle() sets these two. */
+    const char *input; /* The type of free text that the answer may be, such as "class", or NULL. */
+    const char *question;  /* The question to ask if the value is unknown. */
+    const char *otherwise; /* The default answer. NULL: the question blocks the import. */
+    const char *shared_by; /* Tables with an equal `shared_by` get one question together. */
+    struct job_note *note; /* The question. The caller sets it if it was asked already. */
+    const char *key;       /* The question's key. shown_settle() sets it, and `next`. */
     struct shown_setting *next;
 };
 
@@ -49,7 +49,7 @@ struct shown_cell {
 struct shown_line {
     const char *label;
     uint64_t order;
-    struct shown_cell *cells; /* In a row: its cells, the last first. */
+    struct shown_cell *cells; /* Only for a row: the list of its cells, the newest first. */
     size_t number;            /* In a column: its position after sorting. */
 };
 
@@ -58,7 +58,7 @@ struct shown_lines {
     size_t count, room;
 };
 
-/* A text of a lesson in one cell: see splits.h. */
+/* A cell's text about a lesson, and how it is split into subject, teacher and room. */
 struct shown_text {
     struct place place;
     struct split *split;
@@ -78,7 +78,7 @@ struct shown_table {
     const char *corner;                          /* The heading of the labels of the rows. */
     const char *summary;                         /* May be NULL. */
     struct shown_count counts[SHOWN_COUNTS_MAX]; /* The numbers of the summary. */
-    size_t unread; /* Filled cells that are in none of its rows. shown_finish() counts them. */
+    size_t unread; /* How many filled cells of the sheet are not in `rows`; by shown_finish(). */
     bool is_left_out;
     struct shown_setting *settings;
     struct shown_lines rows, columns;
@@ -89,13 +89,13 @@ struct shown_table {
 /* Adds a table to the preview. `found` must live as long as the import. */
 struct shown_table *shown_add(struct lists *l, const struct found_table *found, const char *kind);
 
-/* The options have the user's choices and markup edits, and ask about headings: see headings.c. */
+/* Returns the options for finding tables: the user's choices, and callbacks that ask the user. */
 struct finder_options shown_finder_options(struct lists *l);
 /* Asks about the columns of marks that layout detection has not read. Call it after all tables. */
 void shown_ask_about_unread(struct lists *l);
 /* Returns the key of a question about a text. It contains the text, so the answer fits any file. */
 const char *shown_key(struct lists *l, const char *what, const char *text);
-/* If the table has a few signs that nobody has explained, their questions now block the import. */
+/* If the table has a few unexplained signs, requires answers about them, and returns true. */
 bool shown_wait_for_signs(struct lists *l, const struct shown_table *table);
 
 /* Returns the user's answer for this setting of the table, or NULL. */
@@ -103,14 +103,14 @@ const char *shown_answer(struct lists *l, const struct shown_table *table, const
 /* Adds a setting, and asks for its value if that is unknown. Returns the value in effect, or NULL
  * while the question is open, and if the answer leaves the table out. */
 const char *shown_settle(struct lists *l, struct shown_table *table, struct shown_setting setting);
-/* Like shown_settle(), for the class of pupils or of lessons. Returns whether it is settled. With
- * may_be_none, it asks only if the table is below a heading that has ended a class. */
+/* Like shown_settle(), for the table's class. Returns whether the class is known. With may_be_none,
+ * "no class" is assumed without a question, unless a class is named further up. */
 bool shown_settle_class(
     struct lists *l, struct shown_table *table, struct class_title *title, bool may_be_none);
-/* Call it when the table has been read. It asks what to do if too many of its values do not parse,
- * or if `has_unclear`, and settles the markup. Returns whether the table waits for an answer. */
+/* Call it when the table has been read. If too many values do not parse, or if `has_unclear`, it
+ * asks whether to import the rest. It settles the markup. Returns whether an answer is awaited. */
 bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear);
-/* Whether the answer to shown_finish()'s question leaves out this sheet's tables that ask it. */
+/* Whether the user has chosen to skip this sheet's tables that have unclear cells. */
 bool shown_skips_unclear(struct lists *l, const struct found_table *found);
 /* Returns the question, preceded by the heading that is not understood, if there is one. */
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question);
@@ -126,7 +126,7 @@ struct shown_cell *shown_put(
 
 /* Sets l->json to the members "tables", "choices" and "markup" of the preview. */
 void shown_describe(struct lists *l);
-/* Appends to an array owned by l->json, and returns the value. Without memory it jumps back. */
+/* Appends `value` to an array of l->json, and returns it. Without memory it fails by longjmp(). */
 json_t *shown_append(struct lists *l, json_t *array, json_t *value);
 
 #endif

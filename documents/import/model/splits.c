@@ -36,8 +36,8 @@ static bool is_usable(const char *answer)
     return is && bars <= strlen("|||");
 }
 
-/* Only a text that has an answer gets a question, so that the answer can be seen and withdrawn. A
- * text has one question, whatever the roles of its cells are. */
+/* Adds the question how a text is split. This is done only if the user has answered it, so that the
+ * answer can be seen and withdrawn. A text has one question, whatever its cells' roles are. */
 static const struct job_note *ask(struct lists *l, const struct split *split, struct place place)
 {
     const struct lookup_key known = LOOKUP_KEY(SHOWN_QUESTION, lookup_text(split->key), 0);
@@ -61,8 +61,8 @@ static const struct job_note *ask(struct lists *l, const struct split *split, st
     return note;
 }
 
-/* Whether nothing is guessed: all of the text is a subject of the journal, or is what the heading
- * of its cell says. */
+/* Whether the text needed no guessing: all of it is one subject of the journal, or its cell is
+ * marked as a teacher or a room. */
 static bool is_plain(struct lists *l, const struct split *split, markup_role role)
 {
     const char *part = split->parts + strspn(split->parts, "|");

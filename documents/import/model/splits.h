@@ -9,7 +9,7 @@ struct split {
     const char *key, *text;
     const char *parts; /* The answer, or else the guess, in the form of timetable_cell_split(). */
     bool is_answered, is_plain;
-    json_t *listed; /* splits_describe() sets these two. */
+    json_t *listed; /* Its JSON in the preview. splits_describe() sets it, and `count`. */
     json_int_t count;
 };
 

@@ -15,11 +15,11 @@ bool timetable_fits(struct lists *l)
 {
     const char *kind = job_answer(l, "kind");
     bool fits = l->xml != NULL || job_answer_is(l, "kind", "timetable");
-    /* A sheet of bells counts as a timetable only if alone, and not beside a list of people. */
+    /* A sheet of bell times counts as a timetable only if it is the only sheet of the files. */
     fits = fits || (kind == NULL && l->book.count == 1 && timetable_bells_fit(l->book.sheets));
     for (size_t i = 0; i < l->book.count && !fits && kind == NULL; i++) {
         const struct sheet *sheet = &l->book.sheets[i];
-        /* A table of marks may have weekdays above its days. */
+        /* Exclude tables of marks: with weekdays above their dates they look like a timetable. */
         fits = !sheet->is_hidden && timetable_list_fits(sheet, &l->notes) &&
             !marks_list_fits(sheet, &l->notes);
     }
@@ -234,7 +234,7 @@ static const char *plan_teachers(const struct timetable_import *import, struct t
             (void)plan_add(l, item);
             text = joined(l, text, teacher->name);
         }
-        /* A teacher whom the journal lacks can be in two places too. */
+        /* List even a teacher whom the journal lacks, so that her clashes are found too. */
         timetable_add_teacher(l, &page->teachers, teacher);
     }
     return text;
@@ -329,7 +329,7 @@ void timetable_plan_pages(struct timetable_import *import)
             plan_hours(import, page);
         }
     }
-    /* One warning for all groups, or they would hide other warnings. The new pages name them. */
+    /* One warning for all new groups, so they bury no others. The notes on pages name them. */
     if (import->new_groups > 0) {
         job_warn(import->l, NOWHERE,
             SAY(import->l, "new groups, which have no pupils yet: %zu",
@@ -340,7 +340,7 @@ void timetable_plan_pages(struct timetable_import *import)
     timetable_warn_of_clashes(import);
 }
 
-/* The shift changes on the timetable's first day, so earlier days keep their times and pay. */
+/* Changes the shift from the timetable's first day, so earlier lessons keep their times and pay. */
 static void plan_shift_change(const struct timetable_import *import, struct timetable_class *class,
     unsigned shift, struct place place)
 {
@@ -357,8 +357,8 @@ static void plan_shift_change(const struct timetable_import *import, struct time
     }
 }
 
-/* Asks for the class's shift. A heading's shift applies to a whole table or to none, although it
- * may be above a single class. So the result is shown for each class, and can be corrected. */
+/* Asks for the class's shift. A shift in a heading is read for the whole table or not at all,
+ * though it may be meant for one class. So the user can correct the result for each class. */
 static unsigned ask_shift(const struct timetable_import *import, struct timetable_class *class,
     unsigned proposed, struct place place)
 {

@@ -20,8 +20,8 @@ void timetable_describe_weeks(struct lists *l);
 
 /* A lesson that occupies a teacher, a room or a class. */
 struct timetable_booking {
-    const struct timetable_page *page; /* A page never clashes with itself. */
-    const struct place *place;         /* NULL if not in the files. Two such lessons never clash. */
+    const struct timetable_page *page; /* The lesson's page. Lessons of one page never clash. */
+    const struct place *place; /* Where the files have it, or NULL. Two with NULL never clash. */
     const Zhurnal__V1__TimetableHour *hour;
     const Zhurnal__V1__Bell *bell; /* NULL: only the slot gives its time. */
 };
@@ -49,7 +49,7 @@ struct timetable_class {
 };
 
 struct timetable_subject {
-    uint64_t id; /* 0: its lessons are left out. */
+    uint64_t id; /* The subject's id. 0: its lessons are not imported. */
     const char *name;
     struct timetable_subject *next;
     bool is_new;
@@ -75,15 +75,15 @@ struct timetable_page {
     const char *division_name;
     const struct timetable_class *class;
     const struct list_class *of_roster; /* NULL unless a roster names it. */
-    uint32_t day;                       /* The first day of its hours. 0: the import's day. */
+    uint32_t day;     /* The day from which its timetable applies. 0: the import's first day. */
     uint32_t edition; /* A roster may have several timetables. They do not clash with each other. */
     bool is_new, is_in_load;
     bool is_skipped;         /* The user has chosen to leave the page unchanged. */
-    bool is_asked;           /* The question about its teacher is still open. */
+    bool is_asked;           /* The user has not yet answered who teaches this page. */
     unsigned two_week_hours; /* The hours that a teaching load gives, or 0. */
-    bool is_shared;     /* Its group is optional, or also of a class that is not in the file. */
+    bool is_shared;     /* The page's group is optional, or has a class that is not in the file. */
     struct place place; /* The place of its first lesson in the file. */
-    const Zhurnal__V1__TimetableSet *held; /* The journal's hours on the first day, or NULL. */
+    const Zhurnal__V1__TimetableSet *held; /* Its recorded timetable on day one, or NULL. */
     uint32_t later_day;                    /* The journal has other hours from this day on. */
     Zhurnal__V1__TimetableSet *listed;     /* The file's hours, or NULL if it has none. */
     size_t listed_room;
@@ -96,7 +96,7 @@ struct timetable_page {
 /* A page to which a lesson was given. */
 struct timetable_placed {
     const struct timetable_page *page;
-    const Zhurnal__V1__TimetableHour *hour; /* One of page->listed. NULL for an assignment. */
+    const Zhurnal__V1__TimetableHour *hour; /* In page->listed. NULL for a teaching load. */
 };
 
 /* A lesson of the file, or an assignment of a teaching load, and the pages that it was given to. */
@@ -107,10 +107,10 @@ struct timetable_lesson {
     const struct timetable_teacher *teacher; /* May be NULL. */
     const char *label;                 /* The group's label: "1", «мальчики», or "". */
     const struct timetable_page *page; /* The last page to which it was given. */
-    size_t page_count;                 /* 0 only while a question about it is open. */
-    bool is_parallel; /* It has its label because another teacher has the class at the same time. */
-    bool is_asked;    /* The question about its teacher's group has no answer yet. */
-    /* An earlier lesson of the same page and time, with which this one was merged, or NULL. */
+    size_t page_count; /* How many pages got the lesson. 0 only while a question is open. */
+    bool is_parallel;  /* It counts as a group's, as another teacher has the class at that time. */
+    bool is_asked;     /* The user has not yet answered which group this teacher has. */
+    /* The earlier lesson of the same page and time into which this lesson was merged, or NULL. */
     const struct timetable_lesson *joined;
 };
 
@@ -121,29 +121,29 @@ struct timetable_part {
     bool is_of_teachers;
 };
 
-/* The kinds of keys in timetable_import.lookup. */
+/* The kinds of keys in the hash table timetable_import.lookup. */
 enum {
     TIMETABLE_CLASS_BY_NAME,
     TIMETABLE_CLASS_BY_ID,
     TIMETABLE_SUBJECT_BY_NAME,
     TIMETABLE_TEACHER_BY_ID,
     TIMETABLE_TEACHER_BY_SURNAME,
-    TIMETABLE_STAFF,           /* All under one key. */
-    TIMETABLE_TEACHER_BY_TEXT, /* (name, subject) */
-    TIMETABLE_PAGE_BY_ID,      /* (id, day) */
-    TIMETABLE_PAGES_OF_CLASS,  /* (class, subject) */
-    TIMETABLE_PAGE_BY_LABEL,   /* (class, subject and group) */
+    TIMETABLE_STAFF,           /* Key 0 lists the names of all staff. */
+    TIMETABLE_TEACHER_BY_TEXT, /* Finds a teacher by the file's text; namesakes by subject too. */
+    TIMETABLE_PAGE_BY_ID,      /* Finds a timetable_page by its id and first day. */
+    TIMETABLE_PAGES_OF_CLASS,  /* Finds the pages by class and subject. */
+    TIMETABLE_PAGE_BY_LABEL,   /* Finds the page chosen for a text of class, subject and group. */
     TIMETABLE_CLASSES_OF_GROUP,
     TIMETABLE_GUARDIAN,
-    TIMETABLE_LESSONS_OF_CLASS,  /* (class, time) */
-    TIMETABLE_LESSONS_OF_PAGE,   /* (page, time) */
-    TIMETABLE_PARALLEL_TEACHERS, /* (class, subject): timetable_teachers */
-    TIMETABLE_ASSIGNMENT_ANSWER, /* (key of the question): its note */
-    TIMETABLE_WARNED,            /* (name, text) */
-    TIMETABLE_PLACED,            /* (lesson): timetable_placed */
-    TIMETABLE_PARTS,             /* All under one key. */
-    TIMETABLE_PLACES_OF_CELL,    /* (part, cell): its first hour, and those of other places */
-    TIMETABLE_WEEK,              /* (class) */
+    TIMETABLE_LESSONS_OF_CLASS,  /* Finds the file's lessons by class, and weekday and slot. */
+    TIMETABLE_LESSONS_OF_PAGE,   /* Finds the file's lessons by page, and weekday and slot. */
+    TIMETABLE_PARALLEL_TEACHERS, /* Finds who teaches at once, by class and subject. */
+    TIMETABLE_ASSIGNMENT_ANSWER, /* Finds a question on a teaching load, by its key. */
+    TIMETABLE_WARNED,            /* Tells, by name and text, that a warning was already given. */
+    TIMETABLE_PLACED,         /* Finds the pages (timetable_placed) that a lesson was given to. */
+    TIMETABLE_PARTS,          /* Key 0 lists all timetable_parts, one for each table. */
+    TIMETABLE_PLACES_OF_CELL, /* Finds a cell's first lesson, and those of another class or time. */
+    TIMETABLE_WEEK,           /* (class) */
 };
 
 struct timetable_import {
@@ -158,7 +158,7 @@ struct timetable_import {
     const Zhurnal__V1__Bell *(*bell_of)(
         const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);
     size_t unknown_subjects, new_groups;
-    uint32_t odd_weekdays, odd_slots; /* Bits: those that a warning has named already. */
+    uint32_t odd_weekdays, odd_slots; /* Bits: the weekdays and slots already warned about. */
     struct timetable_subject *subjects;
     struct timetable_page *pages, *last_page;
     struct lookup lookup;
@@ -173,10 +173,9 @@ const char *timetable_bell_text(struct lists *l, unsigned from, unsigned to);
 /* Formats a bell schedule as «пн вт: 1) 8:00–8:40, 2) 8:50–9:30». */
 const char *timetable_bells_text(struct lists *l, const Zhurnal__V1__BellScheduleSet *set);
 
-/* Lists the classes, subjects and people of the journal. */
 void timetable_learn_names(struct timetable_import *import);
-/* These three find what an hour names, and ask if the match is uncertain. What the journal lacks is
- * planned. The teacher is NULL if the hour names none. */
+/* These three find the class, subject and teacher of a lesson, and ask if a match is uncertain.
+ * What the journal lacks is planned. The teacher is NULL if the lesson names none. */
 struct timetable_class *timetable_class_of(
     struct timetable_import *import, const struct listed_hour *hour);
 const struct timetable_subject *timetable_subject_of(
@@ -184,7 +183,6 @@ const struct timetable_subject *timetable_subject_of(
 const struct timetable_teacher *timetable_teacher_of(struct timetable_import *import,
     const struct listed_hour *hour, const struct timetable_subject *subject);
 
-/* Lists the pages of the year, with their hours and teachers. */
 void timetable_learn_pages(struct timetable_import *import);
 /* Gives each page its hours and teachers of the file. Pages that the journal lacks are listed too.
  */
@@ -202,7 +200,7 @@ void timetable_check_lessons(
 
 struct timetable_page *timetable_add_page(
     struct timetable_import *import, struct timetable_page model);
-/* Lists the page among those of the class in its subject. */
+/* Indexes the page under this class and the page's subject, as TIMETABLE_PAGES_OF_CLASS. */
 void timetable_give_page(struct timetable_import *import, struct timetable_page *page,
     const struct timetable_class *class);
 /* Gives the page the hours that this assignment of a teaching load has. */
@@ -210,7 +208,7 @@ void timetable_take_load_hours(
     struct lists *l, struct timetable_page *page, const struct listed_hour *assignment);
 /* Corrects a page's hours by the teaching load. Returns the preview's text on new hours, or "". */
 const char *timetable_plan_load_hours(struct lists *l, struct timetable_page *page);
-/* Returns the first thing in import->lookup with the key (kind, a, 0), or NULL. */
+/* Returns the first value stored in import->lookup under the key (kind, a, 0), or NULL. */
 void *timetable_find(const struct timetable_import *import, uint32_t kind, uint64_t a);
 /* Adds an hour that the file gives a page. If `hour` is NULL, the page is listed without hours. */
 void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,

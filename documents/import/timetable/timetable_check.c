@@ -28,7 +28,7 @@ static bool is_of_whole_class(const struct timetable_lesson *lesson)
     return lesson->label[0] == '\0' && (lesson->page->group == 0 || lesson->page_count > 1);
 }
 
-/* Two pages of the whole class are compared later, with the lessons that the journal has. */
+/* Whether a group's lesson clashes with another. Two of the whole class are compared later. */
 static bool is_clash(const struct timetable_lesson *a, const struct timetable_lesson *b)
 {
     const bool is_one_group =
@@ -79,7 +79,7 @@ static void check_lesson(struct timetable_import *import, const struct timetable
                     "один урок, с кабинетом первого"),
                 time_text(l, lesson->hour)));
     }
-    /* A workbook may hold several versions of a timetable, which would become one. */
+    /* Warn of a clash: the workbook may hold several versions, which the import would merge. */
     const struct timetable_lesson *other = has_own_hour(lesson) ? find_clash(import, lesson) : NULL;
     if (other != NULL) {
         warn_once(import, lesson,

@@ -60,7 +60,7 @@ const struct timetable_booking *timetable_find_clash(
     return NULL;
 }
 
-/* A lesson of a divided class is recorded for each group, so the two share its time and room. */
+/* Whether both are one lesson, recorded for two groups of a class. That is not a clash. */
 static bool are_sisters(const struct timetable_booking *a, const struct timetable_booking *b)
 {
     return a->page->of_roster == NULL && a->page->group != 0 && b->page->group != 0 &&
@@ -95,7 +95,8 @@ static void warn(struct lists *l, uint32_t kind, const char *who,
         job_note(l, SECTION_WARNINGS, *place, SAY(l, "%s, %s: %s and %s", "%s, %s: %s и %s"), what,
             timetable_time_text(l, second->hour), first->page->name, second->page->name);
     note->pattern = what;
-    note->place.row = note->place.column = 0; /* They point to the page's first lesson only. */
+    /* The row and column are those of the page's first lesson, which may not be this one. */
+    note->place.row = note->place.column = 0;
     note->name = kind == OF_ROOM ? job_format(l, SAY(l, "room %s", "Кабинет %s"), who) : who;
 }
 

@@ -50,7 +50,7 @@ static struct timetable_subject *learn_subject(
 {
     struct timetable_subject *subject = job_array(import->l, 1, sizeof *subject);
     struct timetable_subject **place =
-        &import->subjects; /* A question offers them in this order. */
+        &import->subjects; /* Kept sorted by name, as a question offers them. */
     while (*place != NULL && strcmp((*place)->name, name) < 0) {
         place = &(*place)->next;
     }
@@ -339,8 +339,9 @@ static uint64_t register_teacher(
 struct uncertainty {
     struct place place;
     struct person_name name;
-    const char *text, *subject; /* The subject is "" unless several teachers fit. */
-    bool is_whole;              /* The file has the given name, and not only an initial. */
+    /* The teacher's name in the file, and the subject, which is "" unless several teachers fit. */
+    const char *text, *subject;
+    bool is_whole; /* The file has the given name, and not only an initial. */
     const struct timetable_teacher *found[CANDIDATES_MAX];
     size_t count;
     bool is_unknown; /* Nobody has this name, so `found` has similar names. */
@@ -455,7 +456,7 @@ const struct timetable_teacher *timetable_teacher_of(struct timetable_import *im
         uncertainty.subject = subject->name;
         teacher = ask_teacher(l, &uncertainty);
     }
-    /* Namesakes are told apart by their subjects. */
+    /* Cache the result. If several teachers have this name, the subject is part of the key. */
     lookup_add(l, &import->lookup,
         LOOKUP_KEY(TIMETABLE_TEACHER_BY_TEXT, text, has_namesakes ? subject->id : 0), teacher);
     return teacher;

@@ -51,7 +51,7 @@ static struct timetable_page *open_page(
     return page;
 }
 
-/* Returns the end of the group's name. Classes and the division precede it, and may have digits. */
+/* Returns the end of the group's name, with its number. The classes before it have digits too. */
 static const char *label_of(const struct timetable_page *page)
 {
     const char *comma = page->division != 0 ? strrchr(page->group_name, ',') : NULL;
@@ -154,8 +154,8 @@ static const struct timetable_lesson *other_group_on(const struct timetable_impo
         : NULL;
 }
 
-/* Whether to choose the page by the teacher rather than by the label. A position within a cell is
- * weak evidence, and the journal may number groups differently. But one teacher may have both. */
+/* Whether to choose the page by the teacher rather than by the group's number. That number may be
+ * just a position in a cell, or differ from the journal's. But one teacher may have both groups. */
 static bool follows_teacher(const struct timetable_import *import,
     const struct timetable_lesson *lesson, const struct candidates *found)
 {
@@ -178,7 +178,7 @@ static struct timetable_page *page_of_group(struct timetable_import *import,
         return found->by_teacher;
     }
     if (found->by_label != NULL) {
-        /* A lesson that has followed its teacher to this page has left its own page free. */
+        /* If another lesson took this page because of its teacher, use that lesson's page. */
         const struct timetable_lesson *other = other_group_on(import, found->by_label, lesson);
         struct timetable_page *left =
             other != NULL ? find_candidates(import, other).by_label : NULL;
@@ -213,7 +213,7 @@ void timetable_list_hour(struct lists *l, struct timetable_page *page, struct pl
     }
 }
 
-/* A workbook may have a lesson twice: among those of its class, and of its teacher. */
+/* Adds the lesson to the page, once: a workbook may list it for both its class and its teacher. */
 static void add_lesson(
     struct timetable_import *import, struct timetable_page *page, struct timetable_lesson *lesson)
 {
@@ -331,7 +331,7 @@ static bool place_lesson(
     } else if (page == NULL && may_wait) {
         return false;
     } else if (page == NULL && found.groups == 1) {
-        page = open_page(import, lesson); /* One group is not the whole class. */
+        page = open_page(import, lesson); /* The only group does not cover the class. */
     } else if (page == NULL) {
         add_to_groups(import, lesson, &found);
     }
@@ -416,7 +416,7 @@ static bool has_same_times(const Zhurnal__V1__TimetableSet *a, const Zhurnal__V1
     return same == a->n_hours;
 }
 
-/* Whether the class learns the subject of `page` only in new groups, at the times of `first`. */
+/* Whether all pages of this class and subject are new groups' with the lesson times of `first`. */
 static bool runs_beside(const struct timetable_import *import, const struct timetable_page *page,
     const struct timetable_page *first)
 {

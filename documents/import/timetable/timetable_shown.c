@@ -60,7 +60,7 @@ static const char *text_on_page(
             is_asked ? SAY(l, "needs an answer", "нужен ответ")
                      : SAY(l, "not assigned", "не назначим"));
     }
-    /* The page may keep the hours of an earlier row, or those that a person has entered. */
+    /* Show the page's hours, not this row's: an earlier row or a person may have set them. */
     hour.two_week_hours = hour.two_week_hours != 0 ? page->two_week_hours : 0;
     if (placed->hour != NULL) {
         hour.room = placed->hour->room;
@@ -149,7 +149,7 @@ static void show_lesson(
     }
     struct shown_cell *cell = put_hour(l, table, &hour, &where);
     const struct sheet *sheet = sheet_whole(table->found->sheet);
-    /* A merged cell may be clear for only some of its classes. */
+    /* A cell merged across classes may have been understood for only some of them. */
     const bool is_partly_read =
         markup_cell(sheet, sheet_row_from(sheet, cell->place.row), cell->place.column - 1)->state ==
         VALUE_WRONG;
@@ -185,7 +185,7 @@ static bool has_same_place(const struct listed_hour *a, const struct listed_hour
         strcmp(a->class_title.letter, b->class_title.letter) == 0;
 }
 
-/* A result names its class and time, unless the position of its cell shows them. */
+/* Shows a table's lessons. Each names its class and time, unless its cell's position shows them. */
 static void show_part(struct timetable_import *import, const struct timetable_part *part)
 {
     for (size_t i = part->first; i < part->end; i++) {

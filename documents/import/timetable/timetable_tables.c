@@ -14,12 +14,12 @@ struct lesson_tables {
     struct timetable_import *import;
     struct job_choice *weekdays;
     struct shown_table *last;
-    bool is_of_teachers; /* `last` is by teacher, so a class may have several lessons at once. */
+    bool is_of_teachers; /* The current table is by teacher: a class may have lessons at once. */
     size_t first;        /* The index in `list` of the first hour of `last`. */
     struct notes before; /* The notes as they were when `last` began. */
     bool is_waiting;
     bool is_weekday_asked; /* The file does not specify the weekday of `last`. */
-    bool has_odd_sheet; /* If no sheet is for odd weeks, «чет» means a Thursday or a quarter. */
+    bool has_odd_sheet; /* A sheet is for odd weeks. Only then does «чет» mean even weeks. */
 };
 
 static struct lookup_key key_of(
@@ -122,7 +122,7 @@ static bool settle_weekday(struct lesson_tables *t, struct timetable_table *tabl
 {
     struct lists *l = t->l;
     const char *weekday = table->weekday != 0 ? job_format(l, "%u", table->weekday) : NULL;
-    /* The weekday of the table above is only proposed, because this table may be the next day. */
+    /* Ask if the weekday comes only from the table above: this table may be for the next day. */
     t->is_weekday_asked =
         weekday == NULL || (t->is_weekday_asked && table->found->facts.weekday == 0);
     const char *value = shown_settle(l, t->last,
@@ -138,7 +138,7 @@ static bool settle_weekday(struct lesson_tables *t, struct timetable_table *tabl
     return value != NULL && value_weekday(value, &table->weekday);
 }
 
-/* Returns the weeks of a caption or of a week alone in its row. Footnotes are about one lesson. */
+/* Returns the weeks (odd, even) that a row's caption or lone cell names. Footnotes do not count. */
 static unsigned weeks_of_row(const struct sheet *sheet, size_t row)
 {
     unsigned weeks = 0;
@@ -156,7 +156,7 @@ static unsigned weeks_of_row(const struct sheet *sheet, size_t row)
     return weeks;
 }
 
-/* A caption that gives only the week would otherwise be reported as not read. */
+/* Marks a caption that gives only the week as read. It would otherwise be reported as unread. */
 static void mark_as_week(const struct sheet *sheet, size_t row, struct notes *notes)
 {
     size_t column;
