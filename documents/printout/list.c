@@ -65,7 +65,7 @@ static const Zhurnal__V1__Person *find_person(const struct work *w, uint64_t id)
 /* Writes «2015-03-07» as 07.03.2015. A text that is not a date is written unchanged. */
 static void write_birth_date(struct html *html, const char *text)
 {
-    enum { YEAR = 4, MONTH = 5, DAY = 8, SIZE = 10 }; /* The year's end, and the others' starts. */
+    enum { YEAR = 4, MONTH = 5, DAY = 8, SIZE = 10 }; /* Offsets in "YYYY-MM-DD". */
     html_begin(html, "td", "date");
     if (strlen(text) == SIZE && text[YEAR] == '-' && text[DAY - 1] == '-') {
         html_format(html, "%s.%.2s.%.4s", text + DAY, text + MONTH, text);
@@ -367,8 +367,8 @@ static int take_signed_class(
     return w->class != NULL ? ask_persons(printout, NULL) : STATUS_NO_MEMORY;
 }
 
-/* Parents and dates of birth are always those of the day that the list names. Nobody has signed
- * them, and the former parents of an adopted child must not be printed. */
+/* Parents and dates of birth are read as of the list's day, even for a signed journal. No signature
+ * covers them, and the former parents of an adopted child must not be printed. */
 static int ask_as_signed(struct printout *printout, struct error *err)
 {
     (void)err;
@@ -388,7 +388,7 @@ static int take_control(struct printout *printout, const ProtobufCMessage *reply
         : STATUS_NO_MEMORY;
 }
 
-/* The first sheets of a journal count as signed when all its pages are signed. */
+/* Asks for each page's signatures: the journal's first sheets are signed only if all pages are. */
 static int ask_control(struct printout *printout, struct work *w, struct error *err)
 {
     return printout->level >= LEVEL_OF_FAMILIES && w->next_page < w->class->n_pages

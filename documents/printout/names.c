@@ -15,7 +15,7 @@ static const Zhurnal__V1__Renamed *find(
     Zhurnal__V1__Renamed *const *list, size_t count, struct named named)
 {
     for (size_t i = 0; i < count; i++) {
-        /* All members of the oneof are ids and share one place, so `person` reads any of them. */
+        /* The members of the oneof are ids in one union, so `person` reads whichever is set. */
         if (list[i]->of_case == named.of && list[i]->person == named.id) {
             return list[i];
         }
@@ -35,7 +35,7 @@ static int surname_size(const char *name)
 static void put_both(struct html *html, const char *former, const char *present, bool is_person)
 {
     const int sizes[] = {surname_size(former), surname_size(present)};
-    const bool is_short = sizes[0] + sizes[1] < WORDS_NAME_SIZE; /* html_format() has a limit. */
+    const bool is_short = sizes[0] + sizes[1] < WORDS_NAME_SIZE; /* Fits html_format()'s limit. */
     if (is_person && is_short && strcmp(former + sizes[0], present + sizes[1]) == 0) {
         html_format(html, "%.*s (ныне %.*s)", sizes[0], former, sizes[1], present);
         html_text(html, former + sizes[0]);
@@ -100,7 +100,8 @@ void names_put_class(struct printout *printout)
     names_put(printout, NAMED(CLASS_ID, id, printout_school_class_name(printout, id)), NAME_WHOLE);
 }
 
-/* A row out of alphabetical order would reveal that a name is hidden, or its first letter. */
+/* Sorts the pupils again if a name is hidden. Otherwise the row's position would reveal that the
+ * name is hidden, or its first letter. */
 void names_place_hidden(
     const struct printout *printout, Zhurnal__V1__PagePupil **pupils, size_t count)
 {

@@ -12,11 +12,11 @@
 #define AWAY "×"
 
 enum {
-    COLUMNS_MAX = 22, /* This many columns fit beside the names on a portrait sheet. */
+    COLUMNS_MAX = 22, /* The most columns of marks that fit beside the names on a portrait sheet. */
     COLUMNS_FEW = 12, /* A table with fewer columns is not stretched to the width of the sheet. */
-    CORRECTIONS_MAX = 1000, /* Each correction costs one more call to a node. */
+    CORRECTIONS_MAX = 1000, /* The most corrections printed. Each needs one more call to a node. */
     PERIODS_MAX = 32,
-    PARTS_MAX = 400, /* Each answer has at least one day, and a school year has fewer. */
+    PARTS_MAX = 400, /* The most GetPage answers: each has a day, and a year has fewer days. */
     MONTH = 100,
 };
 
@@ -37,8 +37,8 @@ struct work {
     uint64_t page;
     const Zhurnal__V1__GetPageResponse *parts[PARTS_MAX];
     size_t part_count;
-    const Zhurnal__V1__GetControlResponse *control; /* NULL: the printout shows no signatures. */
-    const struct work *present; /* The current page, if this one is the page as it was signed. */
+    const Zhurnal__V1__GetControlResponse *control; /* The signatures. NULL: none are shown. */
+    const struct work *present; /* Today's page, if this is the page as it was signed. */
     Zhurnal__V1__PagePupil **pupils;
     size_t pupil_count;
     bool has_days_away;
@@ -64,8 +64,8 @@ static bool has_mark(const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
     return false;
 }
 
-/* Below LEVEL_OF_SIGNATURES, a pupil's last day is that of his last mark, if that is later than the
- * day of the school's order. */
+/* Used below feature level LEVEL_OF_SIGNATURES. If a pupil has a mark after the day on which he
+ * officially left, this moves his last day to the day of his last mark. */
 static void keep_until_last_mark(const struct work *w)
 {
     for (size_t i = 0; i < w->pupil_count; i++) {
@@ -162,7 +162,8 @@ static bool add_unlisted(
         w->pupils[w->pupil_count++] = pupil;
     }
     room = w->result_count;
-    for (size_t i = 0; i < year->n_results; i++) { /* A listed pupil's own result is found first. */
+    /* Append the year's results. A listed pupil's own result is earlier, so it is found first. */
+    for (size_t i = 0; i < year->n_results; i++) {
         w->results =
             arena_grow(&printout->replies, w->results, w->result_count, sizeof(void *), &room);
         if (w->results == NULL) {
@@ -189,7 +190,8 @@ static const Zhurnal__V1__SubjectResult *find_result(
 static bool has_results(const struct work *w, uint64_t period)
 {
     for (size_t i = 0; i < w->result_count; i++) {
-        /* A proposal is not recorded, and is computed from years that an archive does not have. */
+        /* The mean of a proposed mark is not shown: it needs years that an archive lacks, and a
+         * proposal is not recorded. */
         const bool has_mean = w->results[i]->mean != 0 && w->results[i]->proposal == NULL;
         if (w->results[i]->period == period && (has_mean || w->results[i]->final_mark != NULL)) {
             return true;
@@ -342,7 +344,7 @@ static bool is_away(
     return is;
 }
 
-/* A mark is also shown on a day away, because the school's order may have come after the mark. */
+/* A mark shows even on a day when the pupil was not enrolled: his move may be recorded later. */
 static void write_lesson_cell(struct printout *printout, struct work *w,
     const Zhurnal__V1__PageLesson *lesson, const Zhurnal__V1__PagePupil *listed)
 {
@@ -793,7 +795,7 @@ static int take_page(struct printout *printout, const ProtobufCMessage *reply, s
 {
     const Zhurnal__V1__GetPageResponse *page = (const void *)reply;
     struct work *w = printout->work;
-    if (printout->period == NULL) { /* The first call is only for the grade. Old nodes omit it. */
+    if (printout->period == NULL) { /* The first call only finds the grade, which old nodes omit. */
         uint32_t grade =
             page->grade != 0 ? page->grade : (uint32_t)strtoul(page->class_name, NULL, 10);
         int status = printout_school_choose_period(printout, grade, err);

@@ -20,7 +20,7 @@ struct person_file_line;
 struct person_file {
     struct arena arena; /* It holds the memory of all fields below. */
     uint64_t index;
-    const char *title, *statements, *omissions; /* As HTML. NULL: no answer had a heading. */
+    const char *title, *statements, *omissions; /* As HTML. NULL until an answer has a heading. */
     struct person_file_line *lines;
     size_t count, room;
 };

@@ -179,7 +179,7 @@ static int take_registered(
 {
     const Zhurnal__V1__AppendResponse *answer = (const void *)reply;
     (void)err;
-    if (answer->index == 0) { /* The trial call has found the next revision. */
+    if (answer->index == 0) { /* A check_only call has shown that the sheet's revision is free. */
         printout->is_revision_known = true;
         return register_printout(printout);
     }
@@ -216,7 +216,7 @@ static void fill_printout(
     };
     issued->printout_kind = (Zhurnal__V1__PrintoutKind)kinds[printout->options.kind].kind;
     issued->of_case = kinds[printout->options.kind].of;
-    issued->page = document->of; /* All members of the oneof are ids, and share one place. */
+    issued->page = document->of; /* The oneof is a union of ids, so this sets any of them. */
     issued->from_day = document->from_day;
     issued->to_day = document->to_day;
     issued->sha256 = (ProtobufCBinaryData){SHA256_SIZE, document->sha256};
@@ -244,8 +244,8 @@ static Zhurnal__V1__Event *make_event(struct printout *printout, struct document
     return event;
 }
 
-/* Registers the whole printout in one entry. A summary sheet's revision is found first, by calls
- * that record nothing. */
+/* Records the whole printout in one entry. A summary sheet first needs a free revision number,
+ * which is found by check_only calls. These record nothing. */
 static int register_printout(struct printout *printout)
 {
     Zhurnal__V1__AppendRequest *request = JOB_NEW(printout, append_request);
@@ -320,7 +320,6 @@ static int end_printout(struct printout *printout)
         : job_call(printout, JOB_NEW(printout, get_access_request), take_level);
 }
 
-/* Whether each pupil has a separate document. */
 static bool is_by_pupil(const struct printout *printout)
 {
     return printout->options.kind == PRINTOUT_DIARIES || printout->options.kind == PRINTOUT_ASKED ||
@@ -370,7 +369,7 @@ int job_end_section(struct printout *printout, struct document document, struct 
     }
     signed_state_leave(printout);
     arena_reset(&printout->replies);
-    if (is_by_pupil(printout) && document.of == 0) { /* This section has only found the pupils. */
+    if (is_by_pupil(printout) && document.of == 0) { /* This step only listed the pupils. */
         return next_pupil(printout, err);
     }
     if (has_more) {
@@ -401,8 +400,8 @@ static void put_enrolment(struct printout *printout, uint32_t from_day, uint32_t
     if (from_day > printout->period->first_day) {
         html_format(&printout->html, " с %s", words_day(from_day, day));
     }
-    /* Exams end after the year, and a summary sheet must not change when its graduates leave in
-     * between. A page keeps its old text, because a registered page may be printed again. */
+    /* Graduates may leave between the year's end and the exams. A summary sheet omits that day, so
+     * that it does not change. A page shows it, as a registered page must reprint the same. */
     const bool has_stayed = printout->options.kind == PRINTOUT_SHEET &&
         to_day >= printout_school_year(printout, printout->period->year)->last_day;
     if (to_day != 0 && to_day < printout->period->last_day && !has_stayed) {
@@ -553,7 +552,7 @@ static int take_former(struct printout *printout, const ProtobufCMessage *reply,
         printout->is_revision_known = true;
     } else if (printout->options.kind == PRINTOUT_PAGE ||
         printout->options.kind == PRINTOUT_DIARY ||
-        is_by_pupil(printout)) { /* The other kinds cannot be read as of a past index. */
+        is_by_pupil(printout)) { /* Only these kinds can be read as of a past log index. */
         printout->as_of = former->index;
         printout->options.now_ms = former->recorded_at_ms;
     }
@@ -568,7 +567,7 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
 {
     struct printout *printout = arg;
     const ProtobufCMessageDescriptor *type = api_method_of(printout->calls.next.request).response;
-    /* The GetSchool answer as of a signing is kept only until its section ends. */
+    /* Only the current GetSchool answer is kept to the end, not one as of a past signing. */
     bool is_school =
         type == &zhurnal__v1__get_school_response__descriptor && printout->signed_state.index == 0;
     const bool lasts = is_school ||
@@ -583,7 +582,7 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
     if (index != NULL && *index > printout->read_index) {
         printout->read_index = *index;
     }
-    if (is_school && printout->as_of == 0) { /* All calls use the one index of the QR code. */
+    if (is_school && printout->as_of == 0) { /* All later calls read as of this log index. */
         printout->as_of = printout->options.min_index = printout->read_index;
     }
     const uint64_t *as_of = values_place(printout->calls.next.request, "as_of_index");
@@ -603,17 +602,19 @@ static bool take_refusal(void *arg, enum grpc_code code)
         struct error err;
         return printout->without(printout, &err) == STATUS_OK;
     }
-    if (printout->take == take_checkpoint) { /* The cluster may have no key to sign with. */
+    /* Go on without a checkpoint: the cluster may have no key to sign one with. */
+    if (printout->take == take_checkpoint) {
         return write_style(printout) == STATUS_OK;
     }
-    if (printout->take == take_former) { /* Only some roles are told that there is no entry. */
+    /* The entry does not exist yet. Only some roles get NOT_FOUND for that. */
+    if (printout->take == take_former) {
         return (code == GRPC_NOT_FOUND || code == GRPC_PERMISSION_DENIED) &&
             job_begin(printout) == STATUS_OK;
     }
     if (printout->take != take_registered || code != GRPC_ALREADY_EXISTS) {
         return false;
     }
-    if (printout->is_again) { /* Its text has changed, so it is not registered. */
+    if (printout->is_again) { /* The entry exists with another text: finish without registering. */
         return finish(printout) == STATUS_OK;
     }
     return printout->options.kind == PRINTOUT_SHEET && !printout->is_revision_known &&

@@ -15,8 +15,8 @@
 #include "proto/words/words.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* From LEVEL_OF_SIGNATURES on, printouts show signatures and days away. A printout as of an earlier
- * level keeps its form, because its hash is recorded in the journal. */
+/* From feature level LEVEL_OF_SIGNATURES on, printouts show signatures and the days when a pupil
+ * was not enrolled. Older printouts keep their form, because the journal records their hash. */
 
 struct printout_options {
     enum printout_kind kind;
@@ -28,14 +28,14 @@ struct printout_options {
     uint64_t school, person;
     uint64_t session; /* The session that the registering AppendRequest names. */
     Zhurnal__V1__Role role;
-    uint64_t as_of;             /* The log index to show. 0: that of the first answer. */
-    uint64_t min_index;         /* No answer may be older than this log index. */
-    uint32_t level;             /* The feature level of the wording. 0: the level at its index. */
+    uint64_t as_of;     /* The log index to show. 0: that of the first answer. */
+    uint64_t min_index; /* No answer may be older than this log index. */
+    uint32_t level; /* Print as at this feature level. 0: the level at the index that is shown. */
     const char *address;        /* The school's portal, for the QR code. Borrowed. NULL: unknown. */
-    struct printout_name named; /* See printout_options_of_name(). */
+    struct printout_name named; /* What a QR code names. Set by printout_options_of_name(). */
     bool is_registered;
-    /* The id of the registering entry. An id is recorded only once: if it was before, pages and
-     * diaries are made as of that entry. */
+    /* The id of the entry that records this printout. If an entry with this id exists already, no
+     * second one is recorded, and pages and diaries show the journal as of that entry. */
     uint8_t entry_id[UUID_SIZE];
 };
 
@@ -46,7 +46,6 @@ struct printout_options {
  * STATUS_NOT_FOUND if there is no such printout or moment, and with STATUS_PRECONDITION at a node
  * that is too old. */
 void printout_options_of_name(struct printout_options *options, const struct printout_name *name);
-/* Whether the id of this kind of printout is the id of a class. */
 bool printout_is_of_class(enum printout_kind kind);
 /* Whether the role may register this kind of printout. The validator checks that too. */
 bool printout_may_register(enum printout_kind kind, Zhurnal__V1__Role role);
@@ -70,7 +69,6 @@ char *printout_html(const struct printout *printout, const char *before);
 const char *printout_markup(const struct printout *printout);
 /* Returns the text inside <style>, so that a Content-Security-Policy can name its hash. */
 const char *printout_style(const struct printout *printout);
-/* Returns the printout's title, for people to read. */
 const char *printout_title(const struct printout *printout);
 /* Returns the plain text from which the hash is computed. */
 struct bytes printout_text(const struct printout *printout);
@@ -85,7 +83,7 @@ struct printout_description {
     char period[WORDS_NAME_SIZE]; /* For example «II четверть, 2026/27», or the days. */
     uint64_t index;
     char moment[WORDS_SIZE]; /* The time of that index, from the log and not the QR code. */
-    bool has_hidden;         /* A block or an erasure hides a name or a text in it. */
+    bool has_hidden;         /* A name or a text in the printout is blocked or erased. */
 };
 void printout_describe(const struct printout *printout, struct printout_description *out);
 

@@ -71,8 +71,8 @@ void printout_options_of_name(struct printout_options *options, const struct pri
     options->named = *name;
 }
 
-/* After a restore, the index in the QR code may belong to a later entry. But if all the school's
- * entries in the checkpoint are kept, the printout shows nothing after the last of them. */
+/* After a restore from a backup, the QR code's index may belong to a newer entry. If the restore
+ * kept all the school's entries of the checkpoint, the printout ends at the last of them. */
 static int take_proof(struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
     const Zhurnal__V1__GetProofResponse *proof = (const void *)reply;
@@ -142,7 +142,7 @@ void printout_describe(const struct printout *printout, struct printout_descript
     out->has_hidden = strstr(printout->html.text, NAME_CHANGED) != NULL;
     for (int is_erased = 0; is_erased <= 1; is_erased++) {
         (void)words_hidden_name(is_erased, 0, from);
-        from[strlen(from) - 1] = '\0'; /* Cut off the number, to match any hidden name. */
+        from[strlen(from) - 1] = '\0'; /* Drop the placeholder's number, to match any of them. */
         out->has_hidden |= strstr(printout->html.text, from) != NULL ||
             strstr(printout->html.text, words_hidden_text(is_erased)) != NULL;
     }

@@ -122,7 +122,7 @@ const char *printout_school_name(const struct printout *printout, uint32_t last_
 {
     const uint32_t printed_day = printout->options.named.printed_day;
     const struct signed_state *state = &printout->signed_state;
-    /* A signed section keeps its school name, even after a planned renaming takes effect. */
+    /* A signed section shows the school's name at the signing, even after a planned renaming. */
     const uint32_t today = state->drawn_at != 0 && state->at_ms != 0
         ? day_at(printout, state->at_ms)
         : printed_day > printout->today ? printed_day
@@ -239,7 +239,8 @@ bool printout_school_has_period(const Zhurnal__V1__PeriodDefined *period, uint32
         (period->first_grade <= grade && grade <= period->last_grade);
 }
 
-/* GetSchool gives only this year's lists of half-year subjects, and the newest list comes last. */
+/* Whether the subject is marked by half-years in this grade. GetSchool gives only this year's
+ * lists, and the newest comes last, so the last list decides. */
 static bool is_listed_for_half_years(
     const struct printout *printout, uint32_t grade, uint64_t subject)
 {

@@ -24,15 +24,16 @@ int signature_ask(struct printout *printout, uint64_t page, uint64_t period, job
         request->page = page;
         request->with_changes = printout->level >= LEVEL_OF_SIGNATURES;
         request->with_names = printout->level >= LEVEL_OF_FAMILIES;
-        /* signed_state_require() needs the other locks if this one comes from closing the year. */
+        /* In a closed year, ask for the locks of all periods: signed_state_require() needs them. */
         const bool needs_all = request->with_names && is_closed(printout, printout->period->year);
         request->period = request->with_changes && !needs_all ? period : 0;
     }
     return job_call(printout, request, take);
 }
 
-/* An unlock ends the signature of a year that is not closed, although GetControl still lists it
- * while the unlock runs. Below LEVEL_OF_SIGNATURES, a running unlock ends any signature. */
+/* Returns the lock (the signature) of the page for this period, or NULL. GetControl lists a lock
+ * also while the page is unlocked. Such a lock is ignored if it is for a year that is not closed,
+ * and always below LEVEL_OF_SIGNATURES. */
 const Zhurnal__V1__PeriodLock *signature_find(const struct printout *printout,
     const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period)
 {

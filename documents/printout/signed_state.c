@@ -31,8 +31,8 @@ bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock 
     return true;
 }
 
-/* An old log may have a page that was opened after its year was closed. Only a signature proves
- * that the page existed at the closing. */
+/* Marks the section as not wholly signed unless a person had signed the page by the time of `lock`.
+ * The closing of a year is no proof: in an old log a page may have been opened after it. */
 void signed_state_require(struct printout *printout, const Zhurnal__V1__GetControlResponse *control,
     const Zhurnal__V1__PeriodLock *lock)
 {
@@ -150,9 +150,9 @@ static bool has_later_mark(
     return false;
 }
 
-/* Below level 12 GetClass lists a pupil's own page in every period, so such pages come from `now`.
- * A late school order can bring a group's page to the class without changing the page. Such a page
- * is shown only if an exam or an overall mark needs its column. */
+/* Joins the class's pages at the signing (`then`) and today (`now`). A single pupil's pages follow
+ * `now`, because below level 12 GetClass lists them in every period. A group's page can join the
+ * class later, by a late school order. It is added only if an exam or an overall mark needs it. */
 static void join_pages(const struct printout *printout, const Zhurnal__V1__GetClassResponse *then,
     const Zhurnal__V1__GetClassResponse *now, Zhurnal__V1__GetClassResponse *both)
 {

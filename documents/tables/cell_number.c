@@ -12,7 +12,7 @@ enum {
     DAYS_TO_1970 = 25569,              /* Excel's number of 1 January 1970. */
     DAYS_TO_1904 = 1462,               /* The difference between Excel's two date systems. */
     FIRST_RIGHT_DAY = 61,              /* Excel wrongly counts 29 February 1900. */
-    LAST_DAY = 2958465 - DAYS_TO_1904, /* In the year 9999, in both systems. */
+    LAST_DAY = 2958465 - DAYS_TO_1904, /* The largest date number: in 9999 in both date systems. */
 };
 
 /* ECMA-376, part 1, 18.8.30 lists the formats that have no code in the file. */

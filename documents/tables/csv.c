@@ -34,7 +34,7 @@ static size_t count_in_line(const char *line, char separator, size_t *bare)
     return count;
 }
 
-/* Weighs a separator by the lines that have it, and finds how often most lines have it. */
+/* Scores how likely this is the separator. *usual gets its most common count in a line. */
 static size_t weigh(const char *text, char separator, size_t *usual)
 {
     size_t lines_with[WIDTHS] = {0};

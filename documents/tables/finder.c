@@ -16,9 +16,9 @@ struct cutting {
     struct notes *notes;
     struct found_table last;  /* The table from which the current one inherits. */
     struct found_table table; /* The current table. */
-    struct found_table next;  /* The facts of the headings after the current table. */
+    struct found_table next;  /* The next table, with what its headings have said so far. */
     bool has_begun, has_data;
-    unsigned below; /* The facts whose captions are below their tables. */
+    unsigned below; /* OF_* bits: what is named in captions below the tables, not above. */
     bool has_caption_below, is_closed;
 };
 
@@ -115,12 +115,12 @@ static void inherit(const struct found_table *last, struct found_table *next)
     if (next->unknown == NULL || next->is_first) {
         next->facts = last->facts;
     }
-    /* The name of a sheet applies to its first table, unless the heading may be a subject. */
+    /* An unknown short heading may be a subject, so the subject is then not inherited. */
     if (next->unknown != NULL && strlen(next->unknown) <= SUBJECT_SIZE_MAX &&
         strchr(next->unknown, ':') == NULL) {
         next->facts.subject = NULL;
     }
-    /* An unknown heading is inherited, unless a subject or a person now takes its place. */
+    /* The table above passes on its unknown heading, unless this one adds a subject or person. */
     const bool is_replaced = (next->own.subject != NULL && last->facts.subject == NULL) ||
         (next->own.person != NULL && last->facts.person == NULL);
     if (next->unknown == NULL && !next->names_marks && !is_replaced) {
@@ -206,12 +206,12 @@ static bool clings_above(const struct found_table *table)
         rows[row - 1].number + 1 < rows[row].number;
 }
 
-/* Captions seem to be below if the first table lacks facts that the next ones have, and a caption
- * is left over at the end. Returns those facts. `left_over` has the last headings. */
+/* Returns the OF_* bits that seem to be named in captions below the tables: the first table lacks
+ * them, later ones have them, and so does a caption after the last table (`left_over`). */
 static unsigned facts_below(const struct found_table *tables, size_t count,
     const struct found_table *left_over, bool is_list)
 {
-    /* Below a table with names in its rows, a name is a signature. */
+    /* If the rows have names, a name below the table is a signature, so leave out OF_PERSON. */
     const unsigned wanted = is_list ? OF_CLASS | OF_WEEKDAY
         : tables->head->has_key     ? OF_PERSON - 1
                                     : ~0U;
@@ -256,7 +256,7 @@ static void cut_part(struct cutting *c, const struct header *header, bool is_lis
     if (tables->at == NULL || tables->count == first) {
         return;
     }
-    /* Tables without a year take the year at the foot of the sheet as a hint. */
+    /* A year written below the last table is a hint for the tables that name no year. */
     for (size_t i = first; i < tables->count && !above.next.own.is_calendar_year; i++) {
         unsigned *year = &tables->at[i].above.year;
         *year = *year != 0 ? *year : above.next.own.year;
@@ -278,7 +278,7 @@ static struct cutting begin_cutting(struct found_tables *tables, const struct sh
     return c;
 }
 
-/* Layout detection needs the tables to propose a markup, so they are cut once without questions. */
+/* Proposes the markup. That needs the tables, so they are first found without asking the user. */
 static void propose(
     const struct cutting *c, const struct header *header, const struct table_kind *kind)
 {
@@ -301,7 +301,7 @@ static void propose(
     }
 }
 
-/* If layout detection finds no header, the user has to mark up all rows. */
+/* Makes an empty header for a sheet in which none was found. The user must mark up all rows. */
 static bool begin_blank(struct header *header, const struct sheet *sheet, struct notes *notes)
 {
     *header = (struct header){.sheet = sheet, .width = sheet->width, .rows_end = sheet->row_count};

@@ -15,18 +15,19 @@
 struct found_table {
     const struct sheet *sheet;
     const enum table_row_kind *kinds; /* The kind of each row of the whole sheet. */
-    size_t begin, end;                /* Its first heading, and the row after its last data. */
-    size_t header, header_end;        /* May be shared with the table above. Equal if none. */
-    const struct header *head;        /* That header, with the columns that the kind has read. */
-    bool is_first;                    /* It is the first table of its sheet. */
-    const char *heading;              /* Its own headings as one text, or "". */
-    struct title_facts own;           /* What its own headings say. */
-    struct title_facts facts;         /* `own` with the inherited facts, which are a guess. */
-    struct title_facts above;         /* Also inherited across unknown headings: only a hint. */
+    size_t begin, end;         /* The row of its first heading, and the row after its last data. */
+    size_t header, header_end; /* Header rows; equal if none. The table above may share them. */
+    const struct header *head; /* The table's header, with the columns from table_kind.read. */
+    bool is_first;             /* It is the first table of its sheet. */
+    const char *heading;       /* The table's own headings, joined into one text, or "". */
+    struct title_facts own;    /* What its own headings say. */
+    struct title_facts facts;  /* `own`, plus what is inherited from earlier tables as a guess. */
+    /* Like `facts`, but inherited even across a heading that is not understood. Only a hint. */
+    struct title_facts above;
     /* The heading that is not understood, or NULL. It may be that of a table above. */
     const char *unknown;
     bool is_cut_off;         /* `unknown` is one of its own headings. */
-    bool is_half_understood; /* That heading also has facts, so the rest may change their sense. */
+    bool is_half_understood; /* A part of `unknown`'s heading was understood, but may be misread. */
     bool is_of_absences;     /* A heading is like «Ведомость пропусков». */
     bool names_marks;        /* Its own headings speak of marks. */
 };
@@ -39,11 +40,11 @@ struct found_tables {
 
 /* The questions about texts of a grid that only the user can explain. See markup/README.md. */
 enum question_topic {
-    ASK_HEADING,   /* A heading that applies to values does not fit its role in the markup. */
+    ASK_HEADING,   /* A heading's text does not fit its role, such as a "day" that is no date. */
     ASK_UNCERTAIN, /* A heading is read as a class or as one lesson, but may mean something else. */
     ASK_SIGN,      /* An unknown sign among marks, such as «О» or «!». */
-    ASK_DIGITS,    /* A number such as "33" among marks of one digit. */
-    ASK_LESSON,    /* Any text of a lesson: the user may have said how to split it. */
+    ASK_DIGITS,    /* Is "33" one mark or two? Asked if the table's marks have one digit. */
+    ASK_LESSON,    /* How does a lesson's text divide into subject, teacher, room and group? */
 };
 
 struct text_question {
@@ -62,8 +63,8 @@ struct finder_options {
     struct title_subjects subjects;
     struct class_title class_title; /* The class of tables that name none. It may be zero. */
     bool skips_file_name;
-    const struct table_choices *choices; /* May be NULL. */
-    const struct markup_edits *edits;    /* May be NULL. */
+    const struct table_choices *choices; /* The user's choices of what to read. May be NULL. */
+    const struct markup_edits *edits;    /* The user's corrections of the markup. May be NULL. */
     bool has_captions_below;             /* The user has said that captions are below tables. */
     /* Returns the user's answer, or NULL. For a heading that is the role of its cells, the text
      * that it means, or ANSWER_AS_WRITTEN. May be NULL: then an unknown heading is an error. */

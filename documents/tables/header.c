@@ -27,12 +27,12 @@ static struct heading heading_at(
 struct census {
     size_t filled, first;
     size_t named, fields; /* Cells that name a field, and how many different ones they name. */
-    size_t last_named;    /* The column of the last of them. */
-    size_t key, margin;   /* The columns of the first key and the first value, or SHEET_WHOLE. */
-    size_t plain, values, axis; /* `axis` counts the values of the most frequent axis. */
-    size_t data, names;         /* Unknown cells with a number or a name, and those with a name. */
-    enum heading_sense opening; /* The sense of the first cell, not counting «№». */
-    bool opens_with_fields;     /* Only fields come before the first value. */
+    size_t last_named;    /* The column of the last cell that names a field. */
+    size_t key, margin;   /* The first HEADING_KEY column and first value column, or SHEET_WHOLE. */
+    size_t plain, values, axis; /* `axis`: the most HEADING_AXIS cells with the same `field`. */
+    size_t data, names; /* Unknown cells with a number or a person's name; with a name only. */
+    enum heading_sense opening; /* What the first filled cell means, not counting «№». */
+    bool opens_with_fields;     /* All cells before the first value name a field. */
 };
 
 static bool is_sign_of_numbers(const char *text)
@@ -100,8 +100,8 @@ static bool heads_people(const struct sheet *sheet, size_t row, const struct cen
             (c->data == 0 && person_name_words(sheet_text(sheet, row + 1, c->last_named)) > 1));
 }
 
-/* Finds the row that names most fields. «Класс: | 5А» in a title names one too, but it has data.
- * Where lists may be stacked, a better row further down belongs to the next list. */
+/* Takes the row with the most column names as the header. A title like «Класс: | 5А» is passed
+ * over, as it has data. The search stops after two people: a later header is of the next list. */
 static bool find_best_row(struct header *header, const struct table_kind *kind)
 {
     const struct sheet *sheet = header->sheet;
@@ -241,7 +241,7 @@ static bool has_empty_corner(
         kind->heading_of(kind->arg, name).sense <= HEADING_TEXT;
 }
 
-/* In «Вторник | | 5А | 5Б» the day names the whole grid, and the values begin with the classes. */
+/* Returns the first column of values. In «Вторник | | 5А | 5Б» that is «5А», not the day. */
 static size_t margin_of(
     const struct table_kind *kind, const struct sheet *sheet, size_t row, const struct census *c)
 {
@@ -273,7 +273,7 @@ static bool heads_grid(struct header *header, const struct table_kind *kind, siz
     const size_t others = c.filled - c.named - c.plain - c.values;
     /* «5А | понедельник | 1 | Химия | 12а» is a lesson, although it seems to name two classes. */
     const bool is_lesson = others > 0 && c.named == 0 && (c.plain > 0 || c.axis < c.values);
-    /* A header that has fields may also have more unknown columns. */
+    /* Unknown cells may be half as many as the values, or twice as many beside known fields. */
     const bool has_axis = c.axis >= 2 && !is_lesson &&
         (2 * others <= c.values || (c.named > 0 && c.plain == 0 && others <= 2 * c.values));
     if (has_axis || (c.opening == HEADING_MARGIN && c.opens_with_fields && !is_caption)) {
@@ -299,7 +299,7 @@ static bool is_named_line(const struct header *header, const struct table_kind *
 static bool is_line_below(const struct header *header, const struct table_kind *kind, size_t row)
 {
     const struct census c = count_cells(kind, header->sheet, row);
-    /* If the header has no margin, the rows' numbers and days are below its first value. */
+    /* Values may begin in the first column. A row that begins there is data, not a header line. */
     const bool is_inside = c.first > header->corner || (c.first > 0 && c.plain == c.filled);
     if (c.first >= header->margin && (header->has_key || is_inside)) {
         return header->has_key || c.opening != HEADING_TEXT || c.named >= 2;
@@ -321,7 +321,7 @@ static bool is_line_above(const struct header *header, const struct table_kind *
         (filled > 1 || heading.is_placed);
 }
 
-/* A line that closely follows the rows of a table may belong to that table. */
+/* Whether the row directly follows a row of data, and so may belong to the table above. */
 static bool follows_data(const struct sheet *sheet, size_t row)
 {
     size_t first;
@@ -331,8 +331,8 @@ static bool follows_data(const struct sheet *sheet, size_t row)
 
 /* ---- lists and grids ---- */
 
-/* Finds where the key and the columns before it are repeated. Two columns of names in a list may
- * also be pupils and parents, so there the tables must be alike, and set apart. */
+/* Finds a second table to the right, where the key heading («ФИО») is repeated. In a list that may
+ * also be a column of parents, so there the two tables must be alike, and set apart. */
 static size_t next_table(const struct header *header, const struct table_kind *kind)
 {
     const struct sheet *sheet = header->sheet;
@@ -387,7 +387,7 @@ static size_t next_numbers(const struct sheet *sheet, size_t row)
     return column < sheet->width ? column : sheet->width;
 }
 
-/* Without a header, a row of captions, «5А | 5Б», or numbers reveal lists side by side. */
+/* Finds a second list to the right, without a header: by captions («5А | 5Б») or row numbers. */
 static size_t next_bare_list(const struct sheet *sheet)
 {
     size_t row = 0;
@@ -461,8 +461,8 @@ void header_find_in_part(
     if (header_find(header, part, kind) || kind->form != NULL) {
         return;
     }
-    /* «ФИО» alone makes no header of a grid, but here it was one beside the next table. The part
-     * remains a table without values, so that its captions apply to that next table too. */
+    /* «ФИО» alone is not recognised as a grid's header, but it was in the whole sheet. Keep it, so
+     * that these columns stay a table, whose captions also apply to the table on the right. */
     set_main(header, sheet_row_from(part, whole.sheet->rows[whole.main].number), whole.corner);
     header->has_key = true;
     header->lines = 1;

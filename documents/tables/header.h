@@ -12,32 +12,32 @@ enum { HEADER_LINES_MAX = 4 };
 
 enum heading_sense {
     HEADING_UNKNOWN,
-    HEADING_TEXT,  /* Also unknown. A row that begins with it is not a header's upper line. */
+    HEADING_TEXT,  /* An unknown text that cannot begin a header line above the main one. */
     HEADING_FIELD, /* Says what its column holds: «Кабинет». */
-    HEADING_MARGIN, /* A field that begins a header if a value follows it: «Урок | Понедельник». */
+    HEADING_MARGIN, /* Names a column, and begins a header if a value follows: «Урок | Вторник». */
     HEADING_KEY,   /* A field that makes a header by itself: «ФИО». */
     HEADING_LINE,  /* Says what its row holds for each column: «Вес». */
-    HEADING_PLAIN, /* A value that may as well be data, or a part of a caption: a number. */
+    HEADING_PLAIN, /* A bare number: it may be a column's value, data, or a part of a caption. */
     HEADING_VALUE, /* A value that applies to its column: «02.09». */
     HEADING_AXIS,  /* A value of which two with the same `field` make a header: «5А | 5Б». */
 };
 
 struct heading {
     enum heading_sense sense;
-    int field;      /* A form's field, or an axis that the kind numbers from 0. */
-    bool is_placed; /* It applies only from its column on, even if it is alone in its row. */
+    int field;      /* An index into table_form.fields, or which axis (days, classes), from 0. */
+    bool is_placed; /* The heading applies only from its column on, even if alone in its row. */
 };
 
 struct header {
     const struct sheet *sheet;
     enum table_row_kind *kinds; /* The kind of each row of the whole sheet. */
-    size_t begin, end;          /* Its own rows. Both are 0 if the sheet has no header. */
-    size_t lines;               /* Its rows with headings. A last row «1 | 2 | 3» has none. */
-    size_t main;                /* The row by which it was recognised as a header. */
-    size_t corner, margin;      /* The column of its key or first field; the first value column. */
-    bool has_key;               /* Also true if names are below an empty corner. */
-    size_t width;               /* Another table begins in this column, or the sheet ends. */
-    /* Its rows: from the sheet's top, or else `begin`, to the next header with other columns. */
+    size_t begin, end;          /* The header's own rows. Both are 0 if the sheet has no header. */
+    size_t lines; /* How many of these rows have headings: a last row «1 | 2 | 3» is not counted. */
+    size_t main;           /* The row by which it was recognised as a header. */
+    size_t corner, margin; /* The column of «ФИО» or the first field; the first value column. */
+    bool has_key;          /* It has a HEADING_KEY cell, or an empty cell with names below it. */
+    size_t width;          /* Another table begins in this column, or the sheet ends. */
+    /* Its table's rows: from `begin` (0 if first) to the next header with different columns. */
     size_t rows_begin, rows_end;
     void *columns; /* The columns as table_kind.read has parsed them. */
     struct header *next;
@@ -46,31 +46,31 @@ struct header {
 struct found_table;
 
 struct table_kind {
-    /* A list has `form`, and a grid `heading_of`, which is not called for an empty cell. */
+    /* Set `form` for a list, or `heading_of` for a grid. The latter never gets an empty cell. */
     const struct table_form *form;
     struct heading (*heading_of)(const void *arg, const char *text);
     /* Whether a row that looks like a header is data of the header above it. May be NULL. */
     bool (*is_data)(const void *arg, const struct header *above, size_t row);
-    /* Is called once for each header, from the top. It reads the columns. Below the header, all
-     * rows that were not recognised have TABLE_DATA. It sets the kinds of those that are no data:
+    /* Parses the columns; is called once for each header, from the top. Unrecognised rows below the
+     * header come as TABLE_DATA. It must change the kind of those that are not data, to
      * TABLE_HEADING for a possible caption. May be NULL: the sheet has one list. */
     void (*read)(void *arg, struct header *header);
     void *arg;
     /* Is called after `read` for each table, and gives its cells their roles. May be NULL. */
     void (*propose)(void *arg, const struct found_table *table);
-    bool has_no_line_above; /* Data rows look like header lines, so the main line is first. */
-    bool follows_prose;     /* The first header of a grid may be far down. */
+    bool has_no_line_above; /* Seek no header line above the main one: data rows look the same. */
+    bool follows_prose;     /* Long text may come first, so search the whole sheet for a header. */
 };
 
 /* Finds the first header, but not yet its rows. Returns false if there is none. */
 bool header_find(struct header *header, const struct sheet *sheet, const struct table_kind *kind);
-/* Finds the header again in `part`, which has the columns of its sheet before header->width. A grid
- * always keeps a header. */
+/* For tables side by side: finds the header again in `part`, a sheet with only the columns before
+ * header->width. A grid keeps its old header row if none is found. */
 void header_find_in_part(
     struct header *header, const struct sheet *part, const struct table_kind *kind);
-/* Call it after header_find(), which must have found a header if the kind is a grid. It finds the
- * further headers, and the kinds of all rows. `choices` may be NULL. Returns false if the arena is
- * used up. */
+/* Finds the further headers of the sheet, and the kinds of all rows. Call it after header_find(),
+ * which for a grid must have succeeded. `choices` may be NULL. Returns false if the arena is used
+ * up. */
 bool header_find_rows(struct header *first, const struct table_kind *kind,
     const struct table_choices *choices, struct notes *notes);
 

@@ -88,7 +88,7 @@ static bool read_one(const char *text, struct cell_marks *marks)
     return true;
 }
 
-/* A slash separates two marks, but also occurs within «н/з». */
+/* Copies the next mark of a cell. A slash separates marks, except within a word like «н/з». */
 static const char *next_piece(const char *text, char piece[PIECE_SIZE])
 {
     const char *rest = people_next_piece(text, " ,;", piece);
@@ -174,7 +174,6 @@ static bool may_have_signs(const char *text)
     return may;
 }
 
-/* Puts a space before each character. */
 static const char *apart(const char *sign, struct notes *notes)
 {
     const char *text = "";
@@ -202,7 +201,8 @@ const char *marks_sign_proposal(const char *sign)
                                                                                : NULL;
 }
 
-/* Returns what a number or sign means: "" for nothing, or "none". NULL while that is not known. */
+/* Returns the text that replaces a number or a symbol among marks. "" means ignore it, and "none"
+ * means do not read the cell. NULL: the user has yet to answer. */
 static const char *explain_sign(
     const struct walk *walk, struct text_question question, bool has_digits, bool is_alone)
 {
@@ -226,7 +226,7 @@ static const char *explain_sign(
     return answer != NULL && strcmp(answer, ANSWER_NOTHING) == 0 ? "" : answer;
 }
 
-/* «Н» in «2·Н» needs no question, but «б» in «5б» may be «балл». */
+/* Whether a known word is not next to a digit: «Н» in «2·Н». The «б» of «5б» may mean «балл». */
 static bool is_word_apart(const char *piece, size_t at, const char *sign)
 {
     struct listed_mark mark;

@@ -34,8 +34,8 @@ static bool has_marks(const struct sheet *sheet, const struct marks_header *head
     return false;
 }
 
-/* A row without marks is that of a pupil if it has its number, or a name like the one above it.
- * Anything else may name the subject of the rows below. */
+/* Whether a row without marks is still a pupil's: it has a row number, or a name like the one above
+ * it. Any other such row may be a heading that names the subject of the rows below. */
 static bool is_idle_row(const struct marks_guess *r, size_t row, bool is_last)
 {
     size_t first;
@@ -97,7 +97,7 @@ static enum table_row_kind kind_of(const struct marks_guess *r, size_t row, bool
                                                             : !people_is_sentence(bare)) &&
         !value_begins(name, "учитель|подпись|классный|директор");
     if (is_marked) {
-        /* As a heading, the row would silently lose its marks. TABLE_OTHER is reported. */
+        /* An unclear row is TABLE_OTHER, which is reported. A heading would lose marks silently. */
         return is_name ? TABLE_DATA : is_label(r, row, name) ? TABLE_HEADING : TABLE_OTHER;
     }
     return is_name && is_idle_row(r, row, is_last) ? TABLE_DATA : TABLE_HEADING;
@@ -164,7 +164,7 @@ static void propose(void *arg, const struct found_table *table)
     notes_init(&silent, r->notes->arena, r->notes->language);
     r->sheet = table->sheet;
     if (header != NULL && !header->is_proposed) {
-        /* The user's edits may have resolved what layout detection is unsure about. */
+        /* If the user has edited the markup, drop the notes of the guess: they may be outdated. */
         marks_header_propose(table, r->options,
             markup_edits_correct(r->options->edits, r->sheet) ? &silent : r->notes);
     }

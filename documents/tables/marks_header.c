@@ -295,7 +295,7 @@ static uint32_t rank_of(const struct heading_reader *h, const char *text, bool *
                                        : AFTER_NUMBERS + period.kind;
 }
 
-/* The columns of one wide cell end where the line below it begins anew: «I | II | I». */
+/* Returns the column where the header line `below` restarts: the last one in «I | II | I». */
 static size_t end_of_run(const struct heading_reader *h, const char *const *below, size_t begin)
 {
     uint32_t last = 0;
@@ -318,7 +318,7 @@ static size_t end_of_run(const struct heading_reader *h, const char *const *belo
     return end;
 }
 
-/* Whether the heading changes where the marks below it are recorded. Days need no period. */
+/* Whether the heading names a year, a subject, or a period that has no days or periods below it. */
 static bool is_wide(const struct heading_reader *h, const char *text, const char *below)
 {
     if (text[0] == '\0') {
@@ -330,8 +330,8 @@ static bool is_wide(const struct heading_reader *h, const char *text, const char
             !value_number(below, &(unsigned){0}));
 }
 
-/* People also type a year, a period or a subject above the middle of its columns. Days may restart
- * below one subject too, so they count as evidence only if the line's first heading is centred. */
+/* Applies a year, period or subject typed above the middle of its columns to all of them. Days also
+ * restart within one subject, so they mark an edge only if the first heading is centred. */
 static void center_line(struct heading_reader *h, size_t row, const char **texts,
     const char *const *below, struct marks_column *columns)
 {
@@ -381,7 +381,8 @@ static const char **read_line(
         return texts;
     }
     for (size_t at = h->head->margin + 1; at < sheet->width; at++) {
-        /* A work has one day, a mean has no day, and a heading ends with the one above it. */
+        /* An empty cell continues the heading on its left, except a kind of work, a day before a
+         * mean («Ср»), and where a new heading begins in the line above. */
         if (sheet_spread(sheet, row, at)[0] == '\0' && below[at][0] != '\0' &&
             value_work_kind(texts[at - 1], 0) == 0 &&
             !(isdigit((unsigned char)texts[at - 1][0]) && strcmp(below[at], "Ср") == 0) &&
@@ -536,8 +537,8 @@ static void settle_beside_days(struct heading_reader *h, struct marks_column *co
     }
 }
 
-/* «Оценки» beside a final mark, or in a report, are those of lessons, and cannot be recorded
- * without their days. */
+/* Leaves a column «Оценки» unread before a final mark, or in one pupil's report. It holds marks of
+ * lessons, which cannot be recorded without their days. */
 static void settle_finals(struct marks_header *header, size_t width)
 {
     bool has_final = header->of[AS_PUPIL] == SHEET_WHOLE;
@@ -560,7 +561,7 @@ static void settle_columns(struct heading_reader *h, struct marks_header *header
         struct marks_column *column = &header->columns[at];
         has_months |= marks_month_within(column->heading) != 0;
         if (column->about.subject != NULL && !has_months) {
-            drop_day_number(column); /* Numbers below a subject may be quarters too. */
+            drop_day_number(column); /* Below a subject, a number may be a quarter, not a day. */
         }
         has_days |= has_day(column);
     }
@@ -597,7 +598,7 @@ static void propose_cell(
     const bool is_shared = at + 1 < sheet->width && columns[at + 1].texts[line] == text;
     markup_role role = column->roles[line];
     if (role == AS_MONTH && is_empty && column[-1].texts[line] == text) {
-        return; /* The days show where a month ends. */
+        return; /* No role is needed: a month continues until its day numbers restart. */
     }
     if (column->role == AS_NONE && !is_shared && !is_empty) {
         role = AS_NONE;
@@ -608,7 +609,7 @@ static void propose_cell(
         sheet, row, at, role, role >= AS_CLASS ? text : markup_text(sheet, row, at), h->notes);
 }
 
-/* If a line has such a repeated word, none of its unknown words is taken for the name of a work. */
+/* If an unknown word repeats below several days, the line's unknown words name no works. */
 static void find_parts(struct marks_column *columns, size_t width, size_t line)
 {
     bool has_parts = false;

@@ -15,7 +15,7 @@ struct marks_reading {
     struct notes *notes;
     struct value_dates dates, births;
     const uint8_t *months; /* The month of each column whose day is only a number. */
-    bool is_list;          /* The days are in a column. */
+    bool is_list;          /* The days are listed down a column, not across the header. */
     bool has_months, has_year_mark, has_means;
     size_t digits, numbers; /* How many values are one digit, and how many are longer numbers. */
     struct listed_mark undated; /* The last mark with neither a day nor a period. */
@@ -183,7 +183,7 @@ static void take_details(struct marks_reading *r, size_t column, struct marks_ab
     }
 }
 
-/* The later of the roles wins: a day below a quarter is a day. */
+/* Combines all headings of a column. If two say different things, the later markup role wins. */
 static struct marks_about about_column(struct marks_reading *r, size_t column)
 {
     struct marks_about all = {.work = ""};
@@ -259,7 +259,7 @@ static struct rising_days rising_from(const struct walk *walk, size_t begin, boo
     return days;
 }
 
-/* People also type a month above the middle of its days. So a month begins where days restart. */
+/* Returns each column's month. It begins where the days restart, as its name may be centred. */
 static const uint8_t *give_months(struct marks_table *table)
 {
     const struct walk *walk = table->walk;
@@ -319,7 +319,7 @@ static const struct marked_pupil *read_pupil(struct marks_reading *r, size_t col
         return name != NULL ? name->meaning : NULL;
     }
     struct marked_pupil *pupil = arena_alloc(r->notes->arena, sizeof *pupil);
-    name->is_waiting = true; /* It is reset if the name can be read. */
+    name->is_waiting = true; /* Skips this name from now on, unless it parses below. */
     if (pupil == NULL) {
         return NULL;
     }
@@ -352,8 +352,8 @@ static void add_mark(struct marks_reading *r, struct listed_mark mark)
     }
 }
 
-/* A mark with neither a day nor a period may be the final mark of the table's period. It is not,
- * and lacks its day, beside days or beside a different such mark of the same pupil and subject. */
+/* Whether it is an error that this mark has no day and no period: the table has days, or the pupil
+ * has a different such mark in the subject. Otherwise it may be the final mark of the period. */
 static bool lacks_day(struct marks_reading *r, const struct marks_about *about, size_t column,
     const struct listed_mark *mark)
 {
@@ -531,7 +531,8 @@ void marks_table_begin(
     struct marks_table *table, struct walk *walk, const struct found_table *found)
 {
     walk->understands = understands;
-    walk->may_leave_out = lacks_period; /* Released versions import the other marks. */
+    /* A column that lacks its period may be skipped: released versions import the other marks. */
+    walk->may_leave_out = lacks_period;
     walk_begin(walk, found);
     bool has_days_above = false;
     for (size_t column = 0; column < found->sheet->width; column++) {
@@ -543,7 +544,7 @@ void marks_table_begin(
         .has_subjects_in_rows = has_in_row(walk, AS_SUBJECT)};
 }
 
-/* While a heading waits for its answer, nothing is known of the months. */
+/* The months cannot be found while the user has yet to explain a heading. */
 void marks_table_inspect(struct marks_table *table)
 {
     if (walk_ask(table->walk)) {

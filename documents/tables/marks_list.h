@@ -46,18 +46,18 @@ struct marks_table {
     struct walk *walk;
     /* The caller may change these three. */
     uint32_t year_begins; /* The first day of the school year: it gives "02.09" its year. */
-    unsigned month;       /* The first day's month, if the header has only its number; or 0. */
-    bool keeps_month;     /* A day that is smaller than the one before it begins no month. */
-    /* What the header leaves open. */
-    bool needs_month;          /* The header does not name the month of its first day. */
-    bool has_odd_months;       /* The days restart where the header names no next month. */
-    bool has_uncertain_finals; /* The user has marked cells with no day or period above them. */
+    unsigned month;   /* The month of the first day, if the header gives only day numbers; or 0. */
+    bool keeps_month; /* Do not begin the next month where the day numbers restart. */
+    /* What the header does not say, so that the caller has to ask the user. */
+    bool needs_month;    /* The header does not name the month of its first day. */
+    bool has_odd_months; /* The day numbers restart, but the header does not name the next month. */
+    bool has_uncertain_finals; /* The user has chosen cells as marks that have no day or period. */
     bool repeats_finals; /* A row has several equal marks with no day and no period over them. */
     bool has_days, has_days_in_rows, has_subjects_in_rows;
     struct listed_mark *at;
     size_t count, room;
-    /* For each column, a 0 or a decimal such as "4,33". Such cells are not read, and get no
-     * note. */
+    /* For each column, its first number that is no mark: a 0, or a decimal such as "4,33". Such
+     * cells are not read, and get no note. */
     struct odd_number *odd;
 };
 
@@ -77,7 +77,7 @@ void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
 /* Call it for each table in order, with the same walk. Set the walk's options and notes first. */
 void marks_table_begin(
     struct marks_table *table, struct walk *walk, const struct found_table *found);
-/* Only asks about headings, and finds what the header leaves open. */
+/* Reads no marks. Asks about unknown headings, and sets needs_month and has_odd_months. */
 void marks_table_inspect(struct marks_table *table);
 void marks_table_read(struct marks_table *table, struct notes *notes);
 

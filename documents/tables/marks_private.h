@@ -11,9 +11,9 @@ struct marks_about {
     unsigned day_number; /* Used if the month is in another cell. */
     struct value_period period;
     unsigned weight;
-    unsigned year;                   /* The year in which the school year begins. */
-    bool is_final;                   /* The heading is like «Оценка за период». */
-    bool is_faulty;                  /* A note has reported the error. */
+    unsigned year;  /* The year in which the school year begins. */
+    bool is_final;  /* The heading is like «Оценка за период». */
+    bool is_faulty; /* The heading is wrong, and a note has already reported that. */
     const struct found_table *table; /* The table for which the heading was read. */
 };
 
@@ -24,8 +24,8 @@ struct marks_column {
     /* The column's role and text in each header line. A wide heading is in all its columns. */
     markup_role roles[HEADER_LINES_MAX];
     const char *texts[HEADER_LINES_MAX];
-    bool needs_day;    /* If the column has no day, its heading may be that of a mean. */
-    bool is_uncertain; /* It is not clear which heading above it is its own. */
+    bool needs_day;    /* The heading «ср» is a Wednesday only if the column has a day. */
+    bool is_uncertain; /* It is not clear which of the headings above belongs to this column. */
 };
 
 struct marks_header {
@@ -72,7 +72,7 @@ const char *marks_take_weight(const char *text, unsigned *weight, struct notes *
 struct heading marks_heading_of(const void *arg, const char *text);
 /* The table_kind.is_data: whether the row continues the pupil above, in another subject or time. */
 bool marks_goes_on(const void *arg, const struct header *above, size_t row);
-/* Sets head->columns to a marks_header, or to NULL without memory. It adds no note. */
+/* Parses the header into a marks_header at head->columns (NULL without memory). It adds no note. */
 void marks_header_read(struct header *head, struct title_subjects subjects, struct notes *notes);
 /* Gives roles to the cells of the table's header, and to its lines such as «Вес». */
 void marks_header_propose(

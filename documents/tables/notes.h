@@ -35,8 +35,8 @@ enum note_language { NOTES_ENGLISH, NOTES_RUSSIAN };
 struct note {
     enum note_kind kind;
     struct place place;
-    const char *text;    /* Without the place, and without a full stop. */
-    const char *pattern; /* See notes_pattern(). */
+    const char *text;    /* The message. It does not name the place, and has no full stop. */
+    const char *pattern; /* The key by which similar notes are grouped: see notes_pattern(). */
 };
 
 enum { NOTES_KEPT_MAX = 1000 /* Of each kind. More are only counted. */, NOTES_RECENT = 8 };

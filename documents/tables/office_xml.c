@@ -28,7 +28,7 @@ struct office {
     /* These fields are only for Word. The depths are those of open elements, or 0. */
     unsigned row_depth, run_depth;
     unsigned style_depth;  /* The depth of a paragraph's properties. */
-    bool is_in_letters;    /* In <t>. Other elements have positions, formulas or indents as text. */
+    bool is_in_letters;    /* Inside <t>. The text of other elements is not a cell's content. */
     bool is_row_deleted;   /* The next row takes its place. */
     bool is_break_deleted; /* The next paragraph continues this one. */
     bool is_paragraph_hidden, is_run_hidden;
@@ -85,7 +85,7 @@ static int repeat_row(struct office *o)
     int status = STATUS_OK;
     for (uint32_t i = 1; i < o->row_repeat && count > 0 && status == STATUS_OK; i++) {
         status = reader_row(reader, reader->row + 1, reader->is_row_hidden);
-        reader->count = count; /* Its cells are still there. */
+        reader->count = count; /* The reader still holds the cells of the row to repeat. */
     }
     return status;
 }
@@ -253,7 +253,7 @@ static void follow_word(struct office *o, const struct xml_element *element)
     } else if (IS(name, "Choice")) {
         o->size_before_choice = o->text.size;
     } else if (IS(name, "Fallback") && o->text.size > o->size_before_choice) {
-        o->skipped_depth = o->depth; /* It repeats the text for older programs. */
+        o->skipped_depth = o->depth; /* <Fallback> repeats the text for older programs. */
     }
 }
 

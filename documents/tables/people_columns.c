@@ -35,7 +35,7 @@ static const struct table_field fields[PEOPLE_FIELDS] = {
     [PEOPLE_LEADS] = {"classTeacherOf", "Классное руководство",
         "кл. руководство|кл. рук-во|руководит классом", false},
     [PEOPLE_ID] = {"sourcedId", "Идентификатор", NULL, false},
-    /* No heading names these by itself: see settle_rest() and people_settle_order(). */
+    /* The next three have no list of headings. settle_rest() and people_settle_order() set them. */
     [PEOPLE_PHONE] = {"familyPhone", "Телефон родителя", NULL, true},
     [PEOPLE_GIVEN_FIRST] = {"givenNameFirst", "Имя Фамилия", NULL, false},
     [PEOPLE_GROUP] = {"studyGroup", "Учебная группа", NULL, true},
@@ -315,7 +315,7 @@ static enum content content_of(const struct table *table, size_t column)
     }
     counts[CONTENT_WORD] += counts[CONTENT_PATRONYMIC];
     for (enum content content = CONTENT_DATE; content <= CONTENT_WORD; content++) {
-        /* Any table has single words, so more of them are needed. */
+        /* Half of the cells must agree. Single words are common, so they need more than half. */
         if (counts[content] > 0 && 2 * counts[content] >= all + (content == CONTENT_WORD)) {
             return content;
         }
@@ -331,7 +331,7 @@ static void guess_field(struct table *table, size_t column, int field)
     }
 }
 
-/* `next` is what the two columns after this one hold. */
+/* Guesses the columns of a name that begins here. `next` is what the next two columns hold. */
 static void guess_name(
     struct table *table, size_t column, enum content content, const enum content next[2])
 {
@@ -372,7 +372,7 @@ static bool holds_kin(const struct table *table, size_t column)
     return rows == 1 || 3 * kin >= rows;
 }
 
-/* Below a header only the name is guessed: a column that has a heading may hold any date. */
+/* Guesses fields from contents. With a header only the name: a date there may not be of birth. */
 static void guess_columns(struct table *table)
 {
     enum content contents[3] = {CONTENT_OTHER, content_of(table, 0), content_of(table, 1)};
@@ -407,7 +407,7 @@ size_t people_name_column(const struct table *table)
 
 void people_columns_settle(struct table *table, struct notes *notes)
 {
-    /* The chosen word order is applied at the end. Until then the column has ordinary names. */
+    /* Treat PEOPLE_GIVEN_FIRST as PEOPLE_NAME for now. The word order is set again at the end. */
     for (size_t column = 0; column < table->sheet->width; column++) {
         int *field = &table->fields[column];
         *field = *field == PEOPLE_GIVEN_FIRST ? PEOPLE_NAME : *field;

@@ -349,8 +349,8 @@ static bool has_signatures(const struct table *table, const struct header *heade
     return is_signed && (header->rows_begin > 0 || header->next != NULL);
 }
 
-/* `arg` has what all lists of the sheet share, the first one as its `next`, and the last as
- * `before`. */
+/* `arg` is a people_reading with the state that all lists of the sheet share. Its `next` is the
+ * first list, and its `before` the last one so far. */
 static void read_header(void *arg, struct header *header)
 {
     struct people_reading *all = arg;
@@ -366,7 +366,7 @@ static void read_header(void *arg, struct header *header)
         !table_of_header(table, header, &people_form, all->options->finder.choices, all->notes)) {
         return;
     }
-    /* The kind of the next header's first row is needed too. */
+    /* Copy one row more: the kind of the next header's first row is needed too. */
     memcpy(all->shown + table->begin, header->kinds + table->begin,
         (table->end - table->begin + 1) * sizeof *all->shown);
     table->kinds = all->shown;

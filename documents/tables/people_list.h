@@ -16,10 +16,9 @@ enum { LISTED_PARENTS_MAX = 4, LISTED_PHONES_MAX = 4 };
 struct listed_parent {
     struct place place;
     struct person_name name;
-    const char
-        *uncertainty;  /* The text of the file, if it does not look like a name. Otherwise NULL. */
-    const char *phone; /* «+7 900 123-45-67», or NULL. */
-    bool is_barred;    /* The row says that a parent has lost the rights, and may mean this one. */
+    const char *uncertainty; /* The cell's text if it may not be a name at all. Otherwise NULL. */
+    const char *phone;       /* «+7 900 123-45-67», or NULL. */
+    bool is_barred; /* The row says that a parent, perhaps this one, has lost parental rights. */
 };
 
 /* For value_has(): the words of a heading that say no more than "group". */
@@ -33,7 +32,7 @@ struct listed_group {
 };
 
 struct listed_person {
-    struct place place; /* The place of the name. */
+    struct place place; /* Where the name is in the file. */
     struct person_name name;
     const char *id; /* From a column such as sourcedId, never a row's number; "" if none. */
     /* The date of birth, or 0. It is a valid date, but may not suit a pupil. */
@@ -47,7 +46,7 @@ struct listed_person {
     /* The texts of the pupil's rows that are not read, and may say who must not read the diary.
      * NULL if there are none. */
     const char *remark;
-    uint64_t phones[LISTED_PHONES_MAX]; /* The family's, without country code. Unused: 0. */
+    uint64_t phones[LISTED_PHONES_MAX]; /* The family's numbers without country code, or 0. */
     struct listed_group *groups;
     size_t earlier; /* Private: 1 + the index of the last person before with the same hash. */
 };
@@ -57,7 +56,7 @@ struct people_options {
     /* The role of people for whom no column or title gives one. ROLE_UNSPECIFIED means pupils. */
     Zhurnal__V1__Role role;
     bool has_groups; /* A caption such as «Группа 1» gives its pupils that group. */
-    struct finder_options finder; /* Its class is that of pupils whose class the list lacks. */
+    struct finder_options finder; /* finder.class_title is the class of pupils who have none. */
     /* Is called before each table is read, and returns false to leave it out. It may change the
      * class of the table, which is NULL if no row needs it. May be NULL. */
     bool (*settle)(void *arg, const struct found_table *table, struct class_title *class_title);
@@ -75,7 +74,7 @@ struct people_list {
     size_t *by_hash; /* Private. */
 };
 
-/* The fields that the screen of columns offers. */
+/* The fields that the user can choose from when saying what each column holds. */
 extern const struct table_form people_form;
 
 /* Adds the people of one sheet. If it is not read, a note says why. */

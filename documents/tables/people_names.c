@@ -72,7 +72,8 @@ void people_settle_order(struct table *table, struct notes *notes)
     }
     for (size_t column = whole; column < table->sheet->width; column++) {
         int *field = &table->fields[column];
-        *field = *field == PEOPLE_NAME ? PEOPLE_GIVEN_FIRST : *field; /* Two are still an error. */
+        /* Change all such columns, so that two columns of names are still reported as an error. */
+        *field = *field == PEOPLE_NAME ? PEOPLE_GIVEN_FIRST : *field;
     }
     if (is_guessed && !value_is(table->headings[whole], "имя*")) {
         notes_add(notes, NOTE_WARNING, sheet_place(table->sheet, SHEET_WHOLE, whole), "%s",

@@ -149,8 +149,9 @@ static bool looks_like_name(
             (has_surname && strlen(name->given) > strlen("ООО")));
 }
 
-/* In one cell, only the first text that may be a name causes a question, and only if no name comes
- * before it: later texts are workplaces and addresses. The pupil is read in any case. */
+/* Adds a parent, or warns that the text is none; the pupil is read in any case. A doubtful name is
+ * kept, for the user to confirm, only if it is first in its cell: later texts are addresses or
+ * jobs. */
 static void take_parent(struct people_reading *r, struct listed_person *person,
     struct listed_parent parent, enum person_name_result result, const char *text)
 {
@@ -253,8 +254,8 @@ static bool bars_parent(const char *text)
         value_has(text, "лишён*|ограничен*");
 }
 
-/* No rule can know what a text means, so any unread words count as a remark. Only columns whose
- * headings promise something else are skipped: they would hide the few true remarks. */
+/* Whether the text is a remark about the pupil. Any unread words count, as their meaning is
+ * unknown, except in columns like «Адрес»: those would hide the few true remarks. */
 static bool is_remark(const struct people_reading *r, size_t column, const char *text)
 {
     char words[PIECE_SIZE];

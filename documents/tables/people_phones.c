@@ -14,7 +14,7 @@ struct phone_cell {
     struct listed_person *child;
     struct place place;
     bool is_column;     /* The cell is in a column of telephones. */
-    unsigned named;     /* The owner that its heading names. */
+    unsigned named;     /* The owner that the column's heading names, as bits such as MOTHER. */
     size_t first, end;  /* The parents who get a number if nothing names its owner. */
     size_t plain_count; /* How many numbers without a named owner it has had. */
 };

@@ -1,5 +1,5 @@
-/* What the files that read a list of people share, also with those for marks. Only this folder
- * includes this header. */
+/* Declarations shared by the files that read lists of people; the readers of marks use some too.
+ * Only this folder includes this header. */
 #ifndef DOCUMENTS_TABLES_PEOPLE_PRIVATE_H
 #define DOCUMENTS_TABLES_PEOPLE_PRIVATE_H
 
@@ -47,7 +47,7 @@ enum people_others { OTHERS_NONE, OTHERS_UP_TO_CLASS, OTHERS_IN_SHEET };
 /* What the captions above a row say about the person in it. */
 struct people_row {
     uint32_t roles;
-    const char *group; /* May be NULL. */
+    const char *group; /* The caption that names the study group, or NULL. */
 };
 
 /* The state of reading one list. There is one for each header. */
@@ -72,11 +72,11 @@ struct people_reading {
     struct class_title class_title;
     uint32_t roles;
     bool carries_class; /* Each class is named only in its first row. */
-    size_t last;        /* 1 + the index of the person of the row before, or 0. */
+    size_t last;        /* 1 + the index in list->at of the previous row's person, or 0. */
     size_t rows, rows_since_total;
-    bool has_unread_parent; /* In the current row. A telephone there may be that parent's. */
+    bool has_unread_parent; /* The current row has an unread parent, who may own a telephone. */
     enum people_others others;
-    bool signs;           /* This list only names the people who sign another list. */
+    bool signs;           /* This table is only the signatures below another list. */
     bool is_after_leaver; /* The last person above has left. */
 };
 
@@ -90,7 +90,6 @@ void people_columns_settle(struct table *table, struct notes *notes);
 /* Returns the column of the whole name or of the surname, or SHEET_WHOLE. */
 size_t people_name_column(const struct table *table);
 
-/* Adds what the row has in the columns of groups. */
 void people_read_groups(struct people_reading *r, size_t row, struct listed_person *person);
 
 /* ---- people_names.c ---- */
@@ -127,7 +126,7 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
 
 /* ---- people_phones.c ---- */
 
-/* Adds a number by which brothers and sisters are found. */
+/* Adds a telephone number to the person. Brothers and sisters are found by shared numbers. */
 void people_add_phone(struct listed_person *person, uint64_t phone);
 /* Reads a piece of a cell of parents. Its numbers are those of the parents from `first` on. */
 void people_read_phones_beside(
@@ -137,7 +136,7 @@ void people_read_phones(struct people_reading *r, size_t row, struct listed_pers
 
 /* ---- people_rows.c ---- */
 
-/* Sets r->of_rows, the kinds of r->table, and those for the finder. */
+/* Classifies the rows. Fills r->of_rows, r->table->kinds (shown) and `kinds` (for finder.h). */
 void people_sort_rows(struct people_reading *r, enum table_row_kind *kinds);
 /* Takes a date of birth and a class from the end of a typed line: «Иванов Иван 01.02.2015 5А». */
 const char *people_cut_line(

@@ -28,7 +28,7 @@ static uint32_t roles_in_title(const char *text)
         : 0;
 }
 
-/* Returns whether the text names a class. The finder takes the class itself. */
+/* Sets r->roles from a caption, and returns whether it names a class. finder.c reads the class. */
 static bool take_roles(struct people_reading *r, const char *text)
 {
     const uint32_t roles = roles_in_title(text);
@@ -286,7 +286,7 @@ static enum table_row_kind kind_of(struct people_reading *r, size_t row)
                                                               : TABLE_OTHER;
 }
 
-/* A further parent of a pupil who has left is in a row without a name. */
+/* Whether to skip the row. A nameless row below a pupil who has left is his second parent. */
 static bool is_left_out(struct people_reading *r, size_t row)
 {
     bool goes_on = r->is_after_leaver && sheet_text(r->sheet, row, r->name_column)[0] == '\0';
@@ -306,8 +306,8 @@ static bool has_column_of_staff(const struct table *table)
     return false;
 }
 
-/* The captions of a further list are among the rows of the list above it. `before` is that list, or
- * the one to the left, or NULL. */
+/* Sets the roles with which a list starts. Its caption may be among the rows of the list above it,
+ * so `before` is that list, or the one to the left, or NULL. */
 static void begin_roles(struct people_reading *r, const struct people_reading *before)
 {
     const struct people_options *options = r->options;
@@ -359,7 +359,7 @@ static bool keeps_class(const struct people_reading *r, size_t row, const char *
                 value_number(first, &numbers[1]) && numbers[1] == numbers[0] + 1));
 }
 
-/* A heading without a class or a role is shown as not read, but is still passed to the finder. */
+/* A heading without a class or a role is shown as not read, but finder.c still gets it. */
 static void take_heading(
     struct people_reading *r, size_t row, enum table_row_kind *kinds, bool is_open)
 {

@@ -239,7 +239,7 @@ bool person_name_is_patronymic(const char *text)
 bool person_name_is_surname(const char *text)
 {
     static const char *const endings[] = {"ов", "ев", "ова", "ева", "ская", "цкая", "енко", NULL};
-    return person_name_ends(text, endings, strlen("Орл")); /* Excludes Яков, Лев and Ева. */
+    return person_name_ends(text, endings, strlen("Орл")); /* Three letters exclude Яков, Лев. */
 }
 
 size_t person_name_words(const char *text)

@@ -51,7 +51,7 @@ int person_name_order(const char *first, const char *second)
     if (of_second == 2 && of_first < 2) {
         return 2;
     }
-    /* A rare given name may end as a surname does, and a surname may be the father's given name. */
+    /* Endings can mislead. So from here on, only a known given name is taken to come first. */
     return of_second > of_first ? (of_first < 0) + (of_first < 0 && of_second > 0)
                                 : -2 * (of_second < of_first);
 }

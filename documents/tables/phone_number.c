@@ -54,7 +54,6 @@ static bool are_alike(const char *digits)
     return digits[strspn(digits, (char[]){digits[0], '\0'})] == '\0';
 }
 
-/* Whether the text begins with a date such as «01.09.2026». */
 static bool is_date(const char *text)
 {
     return fnmatch("[0-3][0-9].[01][0-9].[0-9][0-9]*", text, 0) == 0;

@@ -17,7 +17,7 @@ struct phone_number {
 /* Finds the first number. It skips placeholders such as «8 900 000-00-00». is_expected: the text is
  * meant to contain telephones, so local and mistyped numbers are found too. */
 bool phone_number_find(const char *text, bool is_expected, struct phone_number *number);
-/* Takes the `text` of a struct phone_number. */
+/* `text` must be the normalised form in phone_number.text. */
 bool phone_number_is_mobile(const char *text);
 
 #endif

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <utf8proc.h>
 
-/* A second text follows the NUL of each cell: the same with its line breaks, or "" without any. */
+/* Each cell has a second string after its NUL: its text with line breaks, or "". Hence 2 bytes. */
 static const char empty_cell[2];
 
 /* ---- errors ---- */

@@ -97,7 +97,7 @@ int unzip_open(struct reader *reader, struct bytes content, zip_t **zip);
 zip_int64_t unzip_find(zip_t *zip, const char *name);
 /* Returns the name in UTF-8, without control characters, or NULL if the arena is used up. */
 const char *unzip_name(struct reader *reader, zip_t *zip, zip_int64_t index);
-/* If the index is -1, these two report that the file is damaged. */
+/* The next two read one file of the zip. Index -1 is reported as a damaged file. */
 int unzip_read_xml(
     struct reader *reader, zip_t *zip, zip_int64_t index, const struct xml_handler *handler);
 int unzip_read(struct reader *reader, zip_t *zip, zip_int64_t index, struct buffer *content);
@@ -108,9 +108,8 @@ int csv_read(struct reader *reader, const char *text);
 int html_read(struct reader *reader, const char *text);
 int xlsx_read(struct reader *reader, zip_t *zip);
 int xls_read(struct reader *reader, struct bytes content);
-/* office_xml.c: ods, odt, docx, and Excel's «XML Spreadsheet 2003». The first reads a part of a
- * zip.
- */
+/* office_xml.c: ods, odt, docx, and Excel's «XML Spreadsheet 2003». The first function reads one
+ * file within a zip. */
 int office_xml_read_part(struct reader *reader, zip_t *zip, zip_int64_t index);
 int office_xml_read(struct reader *reader, struct bytes content);
 

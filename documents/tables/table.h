@@ -17,7 +17,7 @@ struct table_field {
     const char *key; /* The name for programs and English notes: "birthDate". It matches too. */
     const char *label; /* For the screen and Russian notes: «Дата рождения». It matches too. */
     const char *names; /* More names of the column, as for value_is(): "д.р.|date of birth". */
-    bool repeats;      /* Several columns may have it. Otherwise a second one is an error. */
+    bool repeats; /* Several columns may have this field. Otherwise a second one is an error. */
 };
 
 struct table_form {
@@ -27,12 +27,12 @@ struct table_form {
     int (*field_of)(const char *heading);
 };
 
-/* The user's choice on the screen of the column mapping. */
+/* What the user has chosen for one column, row or sheet: what it holds, or not to read it. */
 struct table_choice {
     const struct sheet *sheet;
-    uint32_t column; /* As in struct place, from 1. 0: the choice is about a row or the sheet. */
-    uint32_t row;    /* As in struct place. If both are 0, the choice is about the sheet. */
-    /* For a column, the key of a field. For a row or a sheet, anything. "" means: do not read. */
+    uint32_t column; /* Counted from 1. 0: the choice is about a row or the sheet. */
+    uint32_t row; /* Counted from 1. If `column` and `row` are 0, the choice is about the sheet. */
+    /* "": do not read. Else a table_field.key for a column, or any text to read a row or sheet. */
     const char *key;
 };
 
@@ -44,7 +44,7 @@ struct table_choices {
 enum table_row_kind {
     TABLE_DATA,
     TABLE_TITLE,   /* Above the header. */
-    TABLE_HEADER,  /* Also its second line, a line that numbers the columns, and a repetition. */
+    TABLE_HEADER,  /* Any line of the header, also a row of column numbers, or a repeated header. */
     TABLE_TOTAL,   /* A row such as «Итого: 145». */
     TABLE_HEADING, /* Names the rows below it: «5А класс». Only callers set this. */
     TABLE_OTHER,   /* A signature or a remark, or left out by choice. */
@@ -58,10 +58,10 @@ struct header;
 struct table {
     const struct sheet *sheet;
     const struct table_form *form;
-    const struct table_choices *choices; /* May be NULL. */
+    const struct table_choices *choices; /* The user's choices of what to read. May be NULL. */
     bool has_header;
-    size_t header, header_end;  /* Its first row, and the row after it. */
-    size_t begin, end;          /* All its rows. */
+    size_t header, header_end;  /* The header's first row, and the row after the header. */
+    size_t begin, end;          /* The table's first row, and the row after its last. */
     const char **headings;      /* For each of sheet->width columns; "" if it has none. */
     int *fields;                /* For each column: its field, or TABLE_NOT_READ. */
     enum table_row_kind *kinds; /* For each row of the sheet. */
@@ -102,9 +102,9 @@ struct place table_place(const struct table *table, size_t row, int field);
  * field are an error. */
 void table_report(const struct table *table, struct notes *notes);
 
-/* Replaces table_report() for a sheet with a markup: proposes `roles`, which has one for each
- * field. An empty cell of a heading continues the one above it, unless its field is among the bits
- * of `ends`. */
+/* Use this instead of table_report() for a sheet with a markup. It gives each column the role
+ * roles[field]. An empty heading cell repeats the one above it, unless `ends` has the bit of its
+ * field. */
 void table_propose(
     const struct table *table, const uint8_t *roles, unsigned ends, struct notes *notes);
 

@@ -51,7 +51,7 @@ struct title_word {
 struct title_reading {
     struct title_word at[WORDS_MAX + NAME_WORDS]; /* Empty words follow the last. */
     size_t count;
-    const char *known; /* The subject of the school that has the words WORD_OF_SUBJECT. */
+    const char *known; /* The longest of the school's subjects that the heading contains. */
     size_t known_words;
     bool has_shift;
     struct title title;

@@ -11,7 +11,7 @@ enum { TITLE_LAST_YEAR = 1 }; /* The year of a heading such as «прошлый 
 /* What a heading says of the rows below it. Each part may be zero. */
 struct title_facts {
     struct class_title class_title;
-    /* A subject is a whole name: «Родной русский язык» is never «Русский язык». */
+    /* The subject, by its whole name: «Родной русский язык» is never cut to «Русский язык». */
     const char *subject;
     const char *person; /* The pupil of a report, or the teacher of a timetable. */
     struct value_period period;

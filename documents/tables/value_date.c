@@ -14,12 +14,12 @@ enum {
     YEARS_AHEAD = 10,
     DAYS_TO_1970 = 25569, /* Excel's number of 1 January 1970. */
     FIRST_SERIAL = 10000, /* In 1927. A smaller number is rather a year, or no date at all. */
-    LAST_SERIAL = 73050,  /* In 2099. */
+    LAST_SERIAL = 73050,  /* Excel's number of a day in 2099. Larger numbers are not dates. */
 };
 
 struct date_part {
     unsigned number;
-    size_t digits; /* 0: it is the name of a month. */
+    size_t digits; /* How many digits were written. 0: the part is the name of a month. */
 };
 
 struct date_parts {

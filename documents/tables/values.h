@@ -92,7 +92,7 @@ bool value_role(const char *text, Zhurnal__V1__Role *role);
 struct value_period {
     /* UNSPECIFIED with a number, as for "I" or "2 период", means the kind that the class has. */
     Zhurnal__V1__PeriodKind kind;
-    unsigned number; /* 0 for the year, the exam and the overall mark. */
+    unsigned number; /* Which quarter or term, from 1. 0 for the year, exam and overall mark. */
 };
 
 /* Parses "1 четверть", "II четв.", "2-й триместр", "1 пол.", "Год", "Экзамен", "Итог" or "Q1". */

@@ -30,8 +30,8 @@ enum {
 struct sheet_row {
     uint32_t number; /* As the spreadsheet shows it; in a text file, the line. From 1. */
     uint32_t count;
-    const char **cells; /* None is NULL. */
-    /* NULL, or for each cell the text of the merged cell that covers it, or NULL if none does. */
+    const char **cells; /* The text of each cell. No text is NULL. */
+    /* For each cell, the text of the merged cell over it, or NULL. The array may be NULL too. */
     const char **merged;
     struct markup_row *markup; /* NULL until markup_begin(). */
     bool is_hidden;
@@ -47,7 +47,7 @@ struct sheet {
     struct sheet_row *rows; /* Only the rows that are not empty. */
     size_t row_count, row_room;
     uint32_t width; /* The number of cells in the longest row. */
-    /* These two are set only in a part of a sheet: see finder_part(). */
+    /* Set only in a sheet that finder_part() has cut out: the original, and the offset in it. */
     const struct sheet *whole;
     uint32_t first_column;
 };

@@ -9,7 +9,7 @@
 enum { XLS_ROWS = 65536 };
 
 struct xls_formula {
-    uint32_t row, column; /* From 0. */
+    uint32_t row, column; /* The formula's cell, counted from 0. */
     const char *text;
 };
 

@@ -30,11 +30,11 @@ struct xlsx {
     const char *workbook, *strings_path, *styles_path;
     struct parts relations, sheets;
     bool is_1904;
-    struct buffer strings;        /* Pointers to cells. */
+    struct buffer strings;        /* The shared strings, as an array of const char *. */
     struct buffer styles;         /* One byte for each style: its enum number_style. */
     uint8_t formats[FORMATS_MAX]; /* By id: 1 + the enum number_style, or 0. */
     struct buffer fonts;          /* One byte for each font: whether it strikes out. */
-    struct buffer struck;         /* The same for each style. */
+    struct buffer struck;         /* One byte for each style: whether its font strikes out. */
     bool in_cell_styles, in_fonts;
     bool row_is_struck;        /* A cell of this row was named as struck out. */
     const char *comments_path; /* The current sheet's comments, or "". */
@@ -324,7 +324,7 @@ static int end_cell(struct xlsx *x)
     struct notes *notes = x->reader->notes;
     bool is_text = is(x->type, "str") || is(x->type, "inlineStr");
     if (x->text.size == 0 && x->has_formula && !is_text) {
-        /* An empty cell would be mistaken for one that has no name, date or mark. */
+        /* Store a placeholder: an empty cell would look like a missing name, date or mark. */
         notes_add(notes, NOTE_WARNING, place_of_cell(x), "%s",
             NOTES_IN(notes, "the formula has no saved result. Open the file in Excel and save it",
                 "У формулы нет сохранённого значения. Откройте файл в Excel и сохраните его"));

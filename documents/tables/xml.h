@@ -11,7 +11,7 @@
 
 struct xml_element {
     const char *name;
-    const char **attributes; /* For xml_attribute(). */
+    const char **attributes; /* Expat's names and values. Read them with xml_attribute(). */
     unsigned depth;          /* The root has 0. */
     uint32_t line;
 };

@@ -87,7 +87,8 @@ void lesson_times_find(struct lesson_times *times, const struct walk *walk)
     }
 }
 
-/* walk_heading() is not enough: it misses a time between two lessons, and of two gives the end. */
+/* Returns the start time of the lesson in this column. walk_heading() alone would miss a time
+ * between two lessons, and would return the end time if both are given. */
 static const char *time_of(const struct walk *walk, size_t column)
 {
     const struct walk_heading *heading = walk_heading(walk, AS_TIME, column);

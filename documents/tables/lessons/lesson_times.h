@@ -1,4 +1,4 @@
-/* Numbers the lessons of a table that has only their times.
+/* Derives the lessons' numbers from their starting times, for a timetable that gives no numbers.
  * Memory and threads: see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_LESSONS_LESSON_TIMES_H
 #define DOCUMENTS_TABLES_LESSONS_LESSON_TIMES_H
@@ -13,7 +13,7 @@ struct lesson_times {
     struct place place; /* The place of the first time. */
 };
 
-/* Call it after walk_begin(). The count is 0 if the table has numbers, or no times. */
+/* Call it after walk_begin(). times->count is 0 if the table has lesson numbers, or no times. */
 void lesson_times_find(struct lesson_times *times, const struct walk *walk);
 
 /* Returns false if no time applies to this column of the walk's row. Otherwise it sets the slot,

@@ -40,7 +40,7 @@ static bool is_run_of_letters(const char *word)
     return *word == '\0';
 }
 
-/* Takes «5А», «5аб», or a letter of the last grade. Returns what follows it, or NULL. */
+/* Parses «5А», «5аб», or a lone letter, which gets the previous grade. Returns the rest or NULL. */
 static const char *take_classes(const char *text, struct cell_classes *classes)
 {
     char word[VALUE_WORD_SIZE];
@@ -71,7 +71,7 @@ static bool may_name_class(const char *rest, unsigned grade)
     const size_t letter = lone_letter_size(first);
     const char *behind = first + letter + strspn(first + letter, " ");
     const bool is_last = *behind == '\0' || strchr("(,", *behind) != NULL;
-    /* A capital may begin the subject: «7Б-В Химия» is an optional lesson of one class. */
+    /* Only a small б to е means a class here. In «7Б-В Химия» the capital begins the subject. */
     const bool is_early = strcmp(first, "б") >= 0 && strcmp(first, "ж") < 0;
     bool may =
         letter > 0 && ((*rest != ' ' && (is_last || is_early)) || lone_letter_size(behind) > 0);

@@ -187,12 +187,12 @@ void teaching_load_read_row(
             hour.teacher = "";
         }
         if (class[0] != '\0' && strpbrk(text, "0123456789") == NULL) {
-            continue; /* «По плану» gives no assignment, so it is reported as not read. */
+            continue; /* Text without hours, like «По плану», is later reported as not read. */
         }
         const char *at = class[0] == '\0' ? text : strpbrk(text, "123456789") != NULL ? class : "";
         if (at == class && walk_heading(walk, AS_CLASS, column)->is_above &&
             value_class_cell(class, &hour.class_title)) {
-            add_assignment(list, hour, text, notes); /* A heading «8А-1» contains no hours. */
+            add_assignment(list, hour, text, notes); /* The 1 of a heading «8А-1» is not hours. */
             at = "";
         }
         const struct walk_heading *total =

@@ -150,7 +150,7 @@ static const char *name_of(const struct asc_item *item)
 
 struct card {
     const struct asc_item *item;
-    const struct asc_item *lesson; /* The card itself if it names none. */
+    const struct asc_item *lesson; /* The card's lesson, or the card itself if it names none. */
     struct listed_hour hour;
 };
 

@@ -40,7 +40,7 @@ bool timetable_bells_fit(const struct sheet *sheet)
                 !value_has(text, "урок|перемен*|мин*") && !timetable_weekday(text, &(unsigned){0});
         }
         rows += has_bell;
-        /* A row of lessons has its time or its number, which a heading has not. */
+        /* Count words only in rows with a time or a lesson number. Other rows are headings. */
         wordy += has_words &&
             (has_bell || timetable_slot(sheet_text(sheet, row, 0), &(unsigned){0}) ||
                 timetable_slot(sheet_text(sheet, row, 1), &(unsigned){0}));
@@ -71,10 +71,10 @@ static unsigned weekdays_of(const char *heading)
 struct bell_column {
     const struct sheet *sheet;
     size_t column, of_slots;
-    size_t top; /* The row below the table above. */
+    size_t top; /* The first row after the previous table. Headings are sought from here on. */
 };
 
-/* A text file has no merged cells, so a heading may be further to the left. */
+/* Joins the texts above a table. A CSV file has no merged cells, so look to the left too. */
 static const char *heading_of(const struct bell_column *c, size_t first, struct notes *notes)
 {
     const char *day = sheet_spread(c->sheet, first, c->of_slots - 1);

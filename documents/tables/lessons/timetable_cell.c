@@ -132,7 +132,7 @@ static const char *after_initials(const char *word)
     const char *at = word;
     size_t size = capital_size(at);
     while (size > 0 && (at[size] == '.' || (at[size] == '\0' && at != word))) {
-        at += size + strspn(at + size, "."); /* Web pages cut a long name with «...». */
+        at += size + strspn(at + size, "."); /* Skip all dots: a cut name ends with «...». */
         size = capital_size(at);
     }
     return at != word ? at : NULL;
@@ -582,7 +582,7 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
 {
     const size_t subjects = is_together(cell) ? 1 : cell->subjects.count;
     const size_t teachers = cell->is_unpaired ? 0 : cell->teachers.count;
-    /* «Физика||310 / 313|1 / 2»: only the groups of the answer show that these are two lessons. */
+    /* In the user's answer «Физика||310 / 313|1 / 2», only the groups show two lessons. */
     const bool is_by_groups = cell->has_own_groups && cell->subjects.count == 1 && teachers == 0;
     const size_t named = subjects > teachers ? subjects : teachers;
     const size_t count = is_by_groups ? cell->groups.count : named;
@@ -611,7 +611,7 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
     if (subjects < cell->subjects.count) {
         rooms.count = 1;
     } else if (rooms.count > count) {
-        /* It is unknown which group has which room, unless the last group has its own cell. */
+        /* Too many rooms: join them all, or only the last group's if that has its own cell. */
         join_rooms(&rooms, cell->piece_begins + 1 == count ? count - 1 : 0, notes);
     }
     for (size_t i = 0; i < count; i++) {

@@ -16,12 +16,12 @@ struct cell_parts {
 struct timetable_cell {
     struct cell_parts subjects, teachers, rooms, groups;
     unsigned weeks[CELL_PARTS_MAX]; /* The week of each subject. */
-    /* For a lesson in several cells: how many were read, and which one had each subject. */
+    /* For a lesson that spans several sheet cells: their count, and the one of each subject. */
     unsigned pieces, piece_of[CELL_PARTS_MAX];
     struct place places[CELL_PARTS_MAX];    /* The cell of each subject. May be zero. */
     const char *own_groups[CELL_PARTS_MAX]; /* Each subject's group, if the user named it. */
-    size_t piece_begins;                    /* The first subject of the last cell that had one. */
-    size_t room_columns;   /* From how many columns its rooms come. A group has only one. */
+    size_t piece_begins;   /* The index in `subjects` where the last cell with a subject begins. */
+    size_t room_columns;   /* How many columns have given a room. A group may have only one. */
     bool has_guessed_room; /* Neither a heading nor the user said that a column has rooms. */
     bool has_own_groups;   /* The user has named some groups. */
     bool has_empty_group;  /* A dash replaces the lesson of a group. */
@@ -43,7 +43,7 @@ void timetable_cell_take_group(struct timetable_cell *cell, const char *text, st
  * NULL, or «Предмет|Учитель|Кабинет|Группа», where " / " separates those of several groups. */
 void timetable_cell_read_as(
     struct timetable_cell *cell, const char *text, const char *split, struct notes *notes);
-/* Returns the cell in the format of `split`. */
+/* Returns the cell as «Предмет|Учитель|Кабинет|Группа», as timetable_cell_read_as() takes it. */
 const char *timetable_cell_split(const struct timetable_cell *cell, struct notes *notes);
 
 /* Like timetable_cell_read_as(), for the next of a lesson's cells, which lie side by side or below

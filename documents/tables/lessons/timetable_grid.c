@@ -118,7 +118,7 @@ static unsigned timetable_slot_of_row(const struct sheet *sheet, size_t row)
     return slot;
 }
 
-/* Whether the header continues past a border, where no numbers of lessons begin another grid. */
+/* Whether the row has text past a border between grids, with no lesson numbers before it. */
 static bool crosses_border(const struct sheet *sheet, size_t row, const bool *is_border)
 {
     bool has_times = true;
@@ -185,9 +185,9 @@ enum column_role {
 
 struct grid_column {
     enum column_role role;
-    bool has_heading, has_class, has_position; /* What the header says. */
-    markup_role last;                          /* In the margin: the role of its last cell. */
-    unsigned slot;                             /* The last number of a lesson in it. */
+    bool has_heading, has_class, has_position; /* has_position: the header names a class or time. */
+    markup_role last; /* For a column left of the lessons: the role of its previous cell. */
+    unsigned slot;    /* The lesson number that was last seen in this column. */
 };
 
 struct grid {
@@ -314,9 +314,9 @@ static void propose_header(struct grid *grid, const struct header *header, size_
             role = is_first_row ? before : column->role;
         } else if (role == COLUMN_UNKNOWN && column->has_class &&
             role_of(sheet_text(grid->sheet, row, i + 1)) == COLUMN_ROOM) {
-            role = COLUMN_LESSON; /* This is a group's name, as in «Хим.-био. | Каб.». */
+            role = COLUMN_LESSON; /* The unknown text is a group, as in «Хим.-био. | Каб.». */
         } else if (role == COLUMN_UNKNOWN && i < 2 && before == COLUMN_MARGIN) {
-            role = COLUMN_MARGIN; /* For example «День / класс». */
+            role = COLUMN_MARGIN; /* It labels the rows, as «День / класс» does. */
         }
         markup_set(grid->sheet, row, i,
             own == AS_NONE && text[0] != '\0' && role < COLUMN_IDLE ? AS_LABEL : own);
@@ -329,7 +329,7 @@ static void propose_header(struct grid *grid, const struct header *header, size_
 
 /* ---- the rows ---- */
 
-/* A lesson 0 may have only its time, and may be above the name of its day. */
+/* Marks up a lesson 0. It may have a time but no number, or be above the name of its day. */
 static void propose_lesson_zero(const struct grid *grid, size_t row, size_t i)
 {
     const struct sheet *sheet = grid->sheet;
@@ -349,7 +349,8 @@ static void propose_lesson_zero(const struct grid *grid, size_t row, size_t i)
     }
 }
 
-/* A text that is not understood gets the role of the cell above it, so it causes a question. */
+/* Returns the role of a cell to the left of the lessons. An unknown text gets the role of the cell
+ * above it, so that the user is asked about it. */
 static markup_role role_in_margin(struct grid *grid, const char *text, struct grid_column *column)
 {
     markup_role role = timetable_weekday(text, &(unsigned){0}) ? AS_WEEKDAY
@@ -367,7 +368,7 @@ static markup_role role_in_margin(struct grid *grid, const char *text, struct gr
     return role != AS_NONE ? role : last;
 }
 
-/* After a text that is no lesson's number, such as «ВД», the lesson is not read. */
+/* *is_timed is false for a text like «ВД» in place of a number. That lesson is then not read. */
 static markup_role role_of_own_time(const char *text, bool *is_timed)
 {
     const markup_role role = timetable_slot(text, &(unsigned){0}) ? AS_SLOT
@@ -381,7 +382,7 @@ static void check_own_slot(const struct grid *grid, size_t row, size_t i, unsign
 {
     unsigned slot = 0;
     (void)timetable_slot(markup_text(grid->sheet, row, i), &slot);
-    /* If each class has numbers of its own, they only need to be consecutive. */
+    /* Each class may number its lessons itself. The numbers may then differ, if they count up. */
     struct grid_column *column = &grid->columns[i];
     const unsigned number = slot % TIMETABLE_SLOT_ZERO;
     const bool counts_on =
@@ -486,7 +487,7 @@ static enum table_row_kind kind_of(const struct header *header, size_t row)
         slot_of_row(sheet, row + 1) == 0 && is_explanation(text)) {
         return TABLE_HEADING;
     }
-    /* Above the lessons of a column there may be a heading too. */
+    /* A short row that is set apart, directly above the next header, is that header's caption. */
     const bool is_set_apart = c.filled == 1
         ? sheet->rows[row].number > sheet->rows[row - 1].number + 1 ||
             value_has(text, "класс|смена")

@@ -69,7 +69,7 @@ bool timetable_weekday(const char *text, unsigned *weekday)
     if (size == 0 || size >= sizeof word) {
         return false;
     }
-    /* A narrow column has the day with a space after each letter. */
+    /* Drop the spaces: in a narrow column the day is typed like «С р е д а». */
     size_t kept = 0;
     for (size_t i = 0; i < size; i++) {
         if (text[i] != ' ') {
@@ -251,7 +251,7 @@ static bool is_list(const struct table *table)
     return table_column(table, SUBJECT) != SHEET_WHOLE && table_column(table, SLOT) != SHEET_WHOLE;
 }
 
-/* Any list may have «№» and «Название». They mean lessons only beside or below a weekday. */
+/* «№» and «Название» mean a lesson's number and subject only beside or below a weekday. */
 static bool prepare(struct table *table, struct notes *notes)
 {
     const struct sheet *sheet = table->sheet;
@@ -384,7 +384,7 @@ void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
     if (!table_wants(finder->choices, sheet, notes) || !markup_begin(sheet, notes)) {
         return;
     }
-    /* The user's edits may have resolved what layout detection is unsure about. */
+    /* If the user has edited the markup, drop the notes of the guess: they may be outdated. */
     const bool is_corrected = markup_edits_correct(finder->edits, sheet);
     struct notes silent;
     notes_init(&silent, notes->arena, notes->language);

@@ -23,20 +23,20 @@ struct listed_hour {
     unsigned weekday; /* 1 is Monday. */
     unsigned slot;    /* From 1 to TIMETABLE_SLOTS_MAX. */
     bool is_double;   /* Only while reading: the lesson takes the next slot too. */
-    unsigned week;    /* As in TimetableHour. */
-    unsigned shift;   /* 0 if neither a heading nor the time of the lesson gives it. */
-    unsigned from_minute, to_minute; /* As in TimetableHour. Only a roster has them. */
+    unsigned week;    /* 1: odd weeks. 2: even weeks. 0: every week. */
+    unsigned shift;   /* The school shift. 0 if neither a heading nor the lesson's time gives it. */
+    unsigned from_minute, to_minute; /* Its own times, if a roster gives them in place of a bell. */
     bool is_of_load;         /* A row of a teaching load: it has neither weekday nor slot. */
-    unsigned two_week_hours; /* In a teaching load, the hours as in PageOpened. */
+    unsigned two_week_hours; /* In a teaching load: the number of lessons in two weeks. */
     /* These texts are as the file writes them. All but the subject may be "". */
     const char *subject, *teacher, *room;
     const char *group;     /* "1", "2", «мальчики»; "" for the whole class. */
-    bool has_own_group;    /* The user named the group, so its digits are not its number. */
-    bool is_group_counted; /* The file names no group. This is its position within the lesson. */
+    bool has_own_group;    /* The user typed `group`, so digits in it are not a group number. */
+    bool is_group_counted; /* The file names no group, so `group` is a position in the lesson. */
 };
 
 struct listed_bell {
-    unsigned from_minute, to_minute; /* Both are 0 if the file does not give them. */
+    unsigned from_minute, to_minute; /* Minutes from midnight. Both are 0 if the file has none. */
 };
 
 /* A zeroed struct is an empty list. */
@@ -50,11 +50,11 @@ struct timetable_list {
     /* The journal has no lesson 0. If the caller sets this, all lessons move up by one. */
     bool counts_from_zero;
     struct place zero_place; /* The place of the first lesson 0. Its row is 0 if there is none. */
-    bool has_said_lack; /* A table gets one error about what its hours lack, not one per cell. */
+    bool has_said_lack;      /* An error about missing data was added. Each table gets only one. */
     /* The last table has cells that give no lesson. The caller must ask what to do with them. */
     bool has_unclear;
     bool is_full;
-    /* For the screen of columns: the sheets that are lists. */
+    /* The sheets that are lists, for the screen on which the user says what each column is. */
     struct table *tables;
     size_t table_count, table_room;
 };
@@ -67,17 +67,16 @@ bool teaching_load_fits(const struct sheet *sheet, struct notes *notes);
 /* Formats the hours as «1,5 ч в неделю». */
 const char *teaching_load_hours_text(unsigned two_week_hours, struct notes *notes);
 
-/* A table that is about to be read. */
 struct timetable_table {
     const struct found_table *found;
     bool is_load;
     bool is_of_teachers;             /* Each cell begins with its class. */
-    bool needs_class, needs_weekday; /* Neither its rows nor its columns give them. */
-    struct class_title class_title;  /* These two may be zero. */
+    bool needs_class, needs_weekday; /* No row or column of the table gives the class, the day. */
+    struct class_title class_title;  /* For the whole table, as `weekday` is. Both may be zero. */
     unsigned weekday;
     unsigned week;                   /* The week of the lessons that name none. */
     const struct listed_bell *bells; /* Set only in a table of bells. Indexed by slot, from 0. */
-    unsigned weekdays;               /* The weekdays of the bells, as bits. 0: all. */
+    unsigned weekdays; /* A bit for each weekday on which `bells` apply. 0: all days. */
 };
 
 struct timetable_options {
@@ -136,7 +135,7 @@ bool timetable_weekday(const char *text, unsigned *weekday);
 /* Parses the two times within "8:30-9:10" or «1 урок 8.30 – 9.10». */
 bool timetable_bell(const char *text, struct listed_bell *bell);
 
-/* Whether the row has one filled cell, and no place for a lesson. */
+/* Whether the row is a lone heading: it has one filled cell, and no cell with the role AS_VALUE. */
 bool timetable_is_band(const struct sheet *sheet, size_t row);
 
 /* These recognise a sheet of bells and read it, or recognise a grid and propose its markup. */

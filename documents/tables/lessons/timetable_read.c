@@ -17,19 +17,19 @@ struct whole_cell {
 /* A lesson may take several rows, so it is added when the next one begins. */
 struct open_lesson {
     struct timetable_cell cell;
-    struct listed_hour at;    /* The row of its place is 0 while no lesson is open. */
+    struct listed_hour at;    /* The class and time. at.place.row is 0 while no lesson is open. */
     size_t row, column;       /* The position of its first cell with a text. */
-    struct whole_cell filled; /* Its first cell that is no dash, also a teacher or a room. */
-    size_t room_column;       /* The last column from which it got a room. */
-    const char *taken[LESSON_CELLS_MAX]; /* The texts of its last cells, by their address. */
+    struct whole_cell filled; /* Its first cell with more than a dash, even a teacher or a room. */
+    size_t room_column;       /* The last column from which the lesson got a room. */
+    const char *taken[LESSON_CELLS_MAX]; /* The last cells read, to read a merged one only once. */
     size_t taken_count;
-    struct cell_classes classes; /* Only in a grid of teachers. The first is that of `at`. */
-    size_t above, above_count;   /* The range in the list of the hours of the lesson above. */
+    struct cell_classes classes; /* In a grid of teachers: its classes. `at` has the first. */
+    size_t above, above_count; /* The index and count in list->at of the previous lesson's hours. */
 };
 
 struct lesson_column {
     struct open_lesson lesson; /* The lesson that begins in this column. */
-    struct open_lesson *owner; /* The lesson that has this column's last cell. */
+    struct open_lesson *owner; /* The lesson that this column's latest cell belongs to. */
     struct whole_cell cell;    /* The cell that covers this column in the current row. */
 };
 
@@ -37,13 +37,13 @@ struct lesson_reading {
     struct timetable_list *list;
     struct walk walk;
     struct notes *notes;
-    struct timetable_table table; /* Its class and weekday follow the rows. */
+    struct timetable_table table; /* Its class and weekday are updated as the rows are read. */
     struct lesson_column *columns;
     struct lesson_times times;
-    unsigned slot, shift; /* The values that the margin gives. */
-    size_t days_from;     /* A weekday of the margin above this row no longer applies. */
+    unsigned slot, shift; /* The lesson number and shift from the cells left of the lessons. */
+    size_t days_from;     /* The row where a new day began. Weekdays named above it have ended. */
     bool is_list;
-    bool has_tall_lessons; /* Lessons of a whole class are merged over their rows. */
+    bool has_tall_lessons; /* Lessons of a whole class are merged cells that span several rows. */
     bool has_wide_lessons; /* Lessons of a whole class are merged over their columns. */
     bool has_said_date;
 };
@@ -79,7 +79,9 @@ static struct slot_words count_slot_words(const char *text)
         } else {
             words.first = words.numbers++ == 0 ? number : words.first;
             words.last = number;
-            words.has_other_words |= words.times > 0; /* The two times are not one bell. */
+            /* A number between two times shows that they are not the start and end of one
+             * lesson. */
+            words.has_other_words |= words.times > 0;
         }
     }
     return words;
@@ -144,7 +146,7 @@ static bool is_class_uncertain(const struct walk_heading *heading)
     struct listed_hour own = {0};
     struct listed_hour whole = {0};
     (void)value_class_cell(heading->text, &whole.class_title);
-    /* Two headings can be confused only if words were dropped when this one was parsed. */
+    /* Only a heading that has more words than its class can be confused with another one. */
     if (!heading->is_above || !read_heading(heading, &own) || is_same_class(&own, &whole)) {
         return false;
     }
@@ -169,8 +171,8 @@ static bool is_uncertain(const struct walk_heading *heading)
     return heading->role == AS_CLASS && is_class_uncertain(heading);
 }
 
-/* The caption of a later table overrides a heading of all columns. In a grid, a cell to the right
- * of a lesson is a detail of that lesson, and no heading. */
+/* Like walk_heading(), but returns NULL if the caption of a later table overrides the heading, or
+ * if in a grid the cell is to the right of a lesson, and so is a detail of that lesson. */
 static struct walk_heading *heading_of(
     const struct lesson_reading *r, markup_role role, size_t column)
 {
@@ -196,7 +198,7 @@ static const char *text_of(const struct lesson_reading *r, markup_role role, siz
     return heading != NULL && !value_is_none(heading->text) ? heading->text : "";
 }
 
-/* Parsing is slow, so a heading caches its meaning, once no answer can change that. */
+/* Parsing is slow, so the result is cached for headings above the values, which stay the same. */
 static struct listed_hour meaning_of(const struct lesson_reading *r, struct walk_heading *heading)
 {
     struct listed_hour at = {0};
@@ -239,7 +241,7 @@ static struct listed_hour slots_of(const struct lesson_reading *r, size_t column
     return heading != NULL ? meaning_of(r, heading) : by_time;
 }
 
-/* A week that is alone in its row is the table's setting, which the user may have changed. */
+/* A week that is alone in its row is taken from r->table.week, which the user may have changed. */
 static unsigned week_of(const struct lesson_reading *r, size_t column)
 {
     struct walk_heading *heading = heading_of(r, AS_WEEK, column);
@@ -400,7 +402,7 @@ static void end_lesson(struct lesson_reading *r, struct open_lesson *lesson)
     }
     if (!is_read) {
         markup_cell(sheet, lesson->row, lesson->column)->state = VALUE_WRONG;
-        if (lesson->filled.text != NULL) { /* Only the first cell of a merged one is shown. */
+        if (lesson->filled.text != NULL) { /* The screen shows a merged cell by its first cell. */
             markup_cell(sheet, lesson->filled.row, lesson->filled.column)->state = VALUE_WRONG;
         }
     } else if (lesson->at.place.row != 0 &&
@@ -519,7 +521,7 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
         if (!take_cell(r, column, lesson) && count == 0 && !covers_next_group(r, column, lesson)) {
             return;
         }
-        /* If lessons of the whole class are merged cells, a filled first half alone is group 1. */
+        /* If whole-class lessons are merged cells, text in only the first half is for group 1. */
         if (text[0] == '\0' && lesson->cell.pieces == 1 &&
             (is_first ? is_lower_half : is_right_half)) {
             lesson->cell.piece_of[0] = 1;

@@ -437,7 +437,7 @@ static void refuse_row(const struct walk *walk)
         NOTES_IN(walk->notes, "this row has no topic", "в этой строке нет темы"));
 }
 
-/* If a part of a plan was lost, its numbers have a gap. They count either topics or hours. */
+/* Numbers a topic. Warns of a gap, which may be a lost part. Files count either topics or hours. */
 static void give_number(struct topics_list *list, struct listed_topic *topic, struct notes *notes)
 {
     const struct listed_topic last =
@@ -513,7 +513,8 @@ static bool shares_hours(const struct topics_list *list, size_t first)
     return list->at[first].has_hours && end > first + 1 && end - first == list->at[first].hours;
 }
 
-/* An empty cell may also mean one hour, so the usage in the whole plan decides. */
+/* A topic's hours may include the rows below it that have none, or each such row may be one more
+ * hour. The first reading is chosen if it fits most topics of several hours. */
 static void spread_hours(struct topics_list *list)
 {
     size_t longer = 0;
@@ -594,7 +595,7 @@ static void propose(struct reader *reader)
     reader->is_numbered = 2 * numbered > rows;
     for (size_t row = 0; row < sheet->row_count; row++) {
         enum table_row_kind *kind = &table->kinds[row];
-        /* «Итоги года» and «Учитель и ученик» are topics, whatever they are in other lists. */
+        /* Rows that look like a total or a signature may be topics: «Итоги года», «Учитель…». */
         bool is_open = *kind == TABLE_DATA || *kind == TABLE_TOTAL ||
             (*kind == TABLE_OTHER && has_number(reader, row));
         if (is_open && !is_chosen(table, row, SHEET_WHOLE)) {
@@ -619,7 +620,7 @@ static void propose(struct reader *reader)
     }
 }
 
-/* If a table's header is not recognised, a programme's paragraphs are mistaken for its topics. */
+/* Warns of many unread numbered rows: they may be the real plan, under an unrecognised header. */
 static void warn_of_unread_table(const struct table *table, struct notes *notes)
 {
     const struct sheet *sheet = table->sheet;

@@ -11,7 +11,7 @@ enum { TOPICS_MAX = 1000, TOPIC_HOURS_MAX = 99 };
 
 struct listed_topic {
     struct place place;
-    unsigned number; /* The numbers rise. */
+    unsigned number; /* The topic's number. It is greater than that of the topic before. */
     unsigned hours;  /* At least 1. */
     uint32_t day;    /* 0 if the plan names none. */
     bool has_hours;  /* The hours are given in a cell of their own. */

@@ -64,7 +64,7 @@ static bool names_class(const char *text)
     return value_class_within(text, &title) && strcmp(title.letter, "Ч") != 0;
 }
 
-/* Sections lie between the tables of one plan, so only a grade counts as a heading here. */
+/* Marks only rows that name a grade as headings: a section's title must not split the plan. */
 static void find_grades(void *arg, struct header *header)
 {
     bool is_above_header = header->next != NULL;

@@ -38,8 +38,8 @@ struct lesson_edges {
     size_t first_value;
 };
 
-/* An edit of the cells within a lesson must not move the lesson's edges. So a teacher is a heading
- * only before the first lesson. Headings further left than that are the header's corner. */
+/* Sets markup_cell.within in one row. An edit inside a lesson must not move the lesson's edges, so
+ * a teacher is a row heading only before the first lesson. Further left is the header's corner. */
 static void number_row(const struct sheet *sheet, size_t row, struct lesson_edges *edges)
 {
     const uint32_t number = sheet->rows[row].number;

@@ -15,12 +15,13 @@ bool like_pages_are_twins(const char *a, const char *b);
 size_t like_pages_top(const struct sheet *sheet);
 bool like_pages_match(const struct sheet *sheet, const struct sheet *other);
 
-/* Returns the first row of the sheet that is like the top of the other's pages, or row_count. */
+/* Returns the first row of `sheet` that begins like row other_top of `other`, or row_count. */
 size_t like_pages_first(const struct sheet *sheet, const struct sheet *other, size_t other_top);
-/* Each line of a header may repeat its first cell, so only the first of such rows begins a page. */
+/* Whether a page begins here: the row begins like row other_top of `other`. Each line of a header
+ * may repeat its first cell, so only the first of several such rows counts. */
 bool like_page_begins(
     const struct sheet *sheet, size_t row, const struct sheet *other, size_t other_top);
-/* Whether the text is plainly of this role. Only the headings of a timetable are recognised. */
+/* Whether the text clearly fits the role. Only the roles of a timetable's headings are known. */
 bool looks_like_role(markup_role role, const char *text);
 
 #endif

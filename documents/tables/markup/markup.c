@@ -160,7 +160,7 @@ static bool is_unread(const struct sheet *sheet, size_t row, size_t column)
     return text[0] != '\0' && (is_untaken || cell->state == HEADING_STRUCK);
 }
 
-/* A caption without facts is reported too, because the finder keeps only the facts. */
+/* A caption that names no class, subject or the like counts as not read: nothing of it is used. */
 static bool is_row_unread(const struct sheet *sheet, size_t row, struct notes *notes)
 {
     bool is_caption = false;

@@ -10,8 +10,8 @@
 
 enum markup_trait {
     MARKUP_DETAIL =
-        1, /* It is about one value or row, so an empty cell means that there is none. */
-    MARKUP_NARROW = 2, /* Above the values, it ends where another heading begins. */
+        1, /* The cell describes one value or row. An empty cell does not repeat the one before. */
+    MARKUP_NARROW = 2, /* Above the values, such a heading ends where another heading begins. */
 };
 
 /* The roles: ROW(name in C, name in answers and JSON, traits). Those from CLASS on are headings. */
@@ -52,21 +52,21 @@ typedef uint8_t markup_role;
 const char *markup_role_key(markup_role role);
 bool markup_role_find(const char *key, markup_role *role);
 bool markup_role_is(markup_role role, enum markup_trait trait);
-/* Whether the role is a heading that places values, and continues across empty cells. */
+/* Whether the role is a heading, like a day or a class, that continues across empty cells. */
 bool markup_is_axis(markup_role role);
 
 /* The states of a cell. A value that no reader has taken is reported as not read. HEADING_STRUCK is
  * for a heading that the user has struck out: its values are not read either. */
 enum { VALUE_UNTAKEN, VALUE_USED, VALUE_WAITING, VALUE_WRONG, VALUE_LEFT_OUT, HEADING_STRUCK };
 
-/* Counts the rows and columns of a cell within its lesson, from 1. */
+/* A cell's row and column within its lesson count from 1, and are less than this limit. */
 enum { MARKUP_WITHIN_MAX = 16 };
 
 struct markup_cell {
     markup_role role;
     uint8_t state;
-    uint8_t within;  /* row * MARKUP_WITHIN_MAX + column; 0 outside the lessons. */
-    bool is_pointed; /* A markup edit has given it its role. */
+    uint8_t within;  /* Its position in its lesson: row * MARKUP_WITHIN_MAX + column, or 0. */
+    bool is_pointed; /* The user, not layout detection, has set the role. */
 };
 
 struct markup_row {
@@ -81,7 +81,7 @@ bool markup_begin(const struct sheet *sheet, struct notes *notes);
 
 /* The cell must be within the sheet. */
 struct markup_cell *markup_cell(const struct sheet *sheet, size_t row, size_t column);
-/* These two also accept a cell outside the sheet. */
+/* Unlike markup_cell(), the next two functions also accept a cell outside the sheet. */
 markup_role markup_role_at(const struct sheet *sheet, size_t row, size_t column);
 void markup_set(const struct sheet *sheet, size_t row, size_t column, markup_role role);
 /* Like markup_set(), but also sets the text to read: a heading may be typed amid its columns. */
@@ -90,21 +90,21 @@ void markup_set_text(const struct sheet *sheet, size_t row, size_t column, marku
 /* Returns the text of markup_set_text(), or else sheet_spread(). */
 const char *markup_text(const struct sheet *sheet, size_t row, size_t column);
 
-/* Gives this state to the table's values that are not taken; VALUE_LEFT_OUT to all its values. */
+/* Sets the state of the table's VALUE_UNTAKEN values. VALUE_LEFT_OUT is set for all its values. */
 void markup_settle(const struct found_table *table, uint8_t state);
 
-/* Whether so many values of the table do not parse that the others cannot be trusted. */
+/* markup_is_misunderstood() fills this, and says whether too many values fail to parse. */
 struct markup_count {
     size_t values, wrong;
-    /* The filled cells of values and of columns that are not read. `unread` are those that are
-     * neither used nor waiting. */
+    /* `filled` counts the non-empty cells that are values, or have no role in a row of data.
+     * `unread` counts those of them that are neither VALUE_USED nor VALUE_WAITING. */
     size_t filled, unread;
     struct place first_wrong;
 };
 bool markup_is_misunderstood(const struct found_table *table, struct markup_count *count);
 
-/* Reports each filled cell that is not read: by its row, or with the cells below it. A sheet
- * without a markup is skipped. */
+/* Adds notes for the filled cells that are not read: one for a whole row, or one for a run of cells
+ * in a column. A sheet without a markup is skipped. */
 void markup_name_unread(const struct sheet *sheet, struct notes *notes);
 
 #endif

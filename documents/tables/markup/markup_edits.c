@@ -73,14 +73,14 @@ bool markup_edits_blank(const struct markup_edits *edits, const struct sheet *sh
 
 /* ---- one range ---- */
 
-/* A range within a part of a sheet, as indexes. */
+/* One markup edit while it is applied: its role, and its range as indexes into `sheet`. */
 struct marking {
     const struct header *header;
     const struct sheet *sheet;
     markup_role role;
     size_t top, left, bottom, right; /* `bottom` and `right` are exclusive. */
-    bool is_open;                    /* It names columns, and no last row. */
-    bool is_own;                     /* The edit was made on this sheet. */
+    bool is_open;                    /* The range is whole columns: it has no last row. */
+    bool is_own; /* The user made the edit on this sheet, not on a similar one. */
     struct notes *notes;
 };
 
@@ -110,8 +110,8 @@ static bool is_unread_lesson(const struct marking *m, size_t row)
         2 * headings < filled && !sheet->rows[row].markup->is_corrected;
 }
 
-/* A row that names the class of each lesson looks like a header, but its class is merged over it.
- */
+/* Whether a class's merged cell continues from the row of data above. Such a row may look like a
+ * header, but is none. */
 static bool is_within_class(const struct marking *m, size_t row)
 {
     bool is = false;
@@ -125,7 +125,7 @@ static bool is_within_class(const struct marking *m, size_t row)
         !m->sheet->rows[row].markup->is_corrected;
 }
 
-/* Whether the row is a header only because its heading was marked before the values beside it. */
+/* Whether the row is a header only because the user has marked its heading, but not its values. */
 static bool awaits_values(const struct marking *m, size_t row)
 {
     bool awaits = m->header->kinds[row] == TABLE_HEADER && m->sheet->rows[row].markup->is_corrected;
@@ -189,8 +189,8 @@ static bool heads_day(const struct sheet *sheet, size_t row)
         timetable_slot(sheet_text(sheet, row + 1, first), &slot) && slot % TIMETABLE_SLOT_ZERO <= 1;
 }
 
-/* A row is a row of data while it has a value, or an empty place for one that the edit has not
- * touched. Otherwise the edit decides the kind of the row. */
+/* Sets the row's kind after an edit. It stays a row of data while it has a value, or an empty cell
+ * for one that the edit has not touched. Otherwise the edit's role decides the kind. */
 static void settle_row(const struct marking *m, size_t row, bool has_taken_values)
 {
     const struct sheet *sheet = m->sheet;
@@ -231,7 +231,7 @@ static void settle_row(const struct marking *m, size_t row, bool has_taken_value
             (role >= AS_CLASS && *kind == TABLE_HEADER && is_one_row &&
                 sheet_spread(sheet, row, column)[0] == '\0' &&
                 (column < m->left || column >= m->right) && !markup_role_is(role, MARKUP_NARROW));
-        /* A column that was marked before its header includes its own label, such as «День». */
+        /* If the user marked a column before its header, its title («День») must become a label. */
         const bool is_label = !was_header && *kind == TABLE_HEADER && column < m->left &&
             role >= AS_CLASS && role <= AS_SLOT &&
             !looks_like_role(role, sheet_spread(sheet, row, column));
@@ -261,9 +261,9 @@ static bool is_label_among_classes(const struct marking *m, size_t row, size_t c
     return other < m->right;
 }
 
-/* An empty cell below or beside a heading continues it, so it gets no role. But `only`, the one
- * heading among empty cells, applies to all of them, as if they were merged. A single heading that
- * is struck out keeps its role: otherwise its values would be given to its neighbour. */
+/* Gives one cell the edit's role. An empty cell gets none, as it continues the heading before it,
+ * unless `only`, the range's single heading, fills it. A heading that the user removes keeps its
+ * role as HEADING_STRUCK: otherwise its values would go to the neighbouring heading. */
 static void mark_cell(const struct marking *m, size_t row, size_t column, const char *only)
 {
     const struct sheet *sheet = m->sheet;
@@ -397,9 +397,9 @@ static bool is_single(const struct sheet *sheet, size_t row, size_t column)
     return column == 0;
 }
 
-/* Similar pages may have different numbers of days, and then end with the same headings: «Ср. балл
- * | Итог». These columns count from the right, and no other column reaches into them. `own` is the
- * top row of the edit's page, and `row` that of the other page. */
+/* Maps the edit's columns to a similar page. Pages with different numbers of days may end with the
+ * same headings («Ср. балл | Итог»). Those columns are counted from the right, and other ranges
+ * stop before them. `own` is the top row of the edit's page, and `row` that of the other. */
 static struct range columns_on_page(
     const struct markup_edit *edit, size_t own, const struct sheet *sheet, size_t row)
 {
@@ -407,7 +407,7 @@ static struct range columns_on_page(
     const uint32_t own_width = filled_width(source, own);
     const uint32_t width = filled_width(sheet, row);
     struct range range = edit->range;
-    uint32_t own_tail = own_width; /* The number of columns before these headings. */
+    uint32_t own_tail = own_width; /* The number of columns before the common last headings. */
     uint32_t tail = width;
     while (own_width != width && own_tail > 1 && tail > 1 && width - tail < TAIL_MAX &&
         strcmp(sheet_text(source, own, own_tail - 1), sheet_text(sheet, row, tail - 1)) == 0 &&
@@ -416,7 +416,7 @@ static struct range columns_on_page(
         tail--;
     }
     if (tail == width) {
-        /* Notes may be written beside a page, so its last heading is an edge too. */
+        /* A range up to the page's last heading, or to the sheet's edge, does so here too. */
         const uint32_t edge = range.right == source->width ? sheet->width
             : range.right == own_width                     ? width
                                                            : 0;
@@ -425,7 +425,7 @@ static struct range columns_on_page(
         }
         return range;
     }
-    /* Days may end alike too. A range that takes them all does so on the longer page as well. */
+    /* The last days may be equal too. A range over all days covers all on the other page too. */
     const bool takes_all = range.left == own_tail + 1 && range.left < range.right &&
         strcmp(sheet_text(source, own, own_tail - 1), sheet_text(sheet, row, own_tail - 1)) == 0 &&
         is_single(source, own, own_tail - 1) && sheet_text(source, own, own_tail - 1)[0] != '\0';
@@ -462,7 +462,7 @@ static struct likeness_count count_alike(
     return count;
 }
 
-/* Each class may have the days and the numbers of lessons again, in columns of its own. */
+/* Also marks the columns that repeat this one: each class may have its own days and numbers. */
 static void mark_copies(const struct marking *m, struct range range)
 {
     const struct sheet *sheet = sheet_whole(m->sheet);
@@ -513,7 +513,7 @@ static void mark_pages(const struct marking *m, const struct markup_edit *edit)
             m, columns_on_page(edit, top, whole, like_pages_first(whole, source, top)), is_plain);
         return;
     }
-    size_t own = top; /* The top of the page on which the edit was made. */
+    size_t own = top; /* The top row of the printed page on which the edit was made. */
     for (size_t row = top; row < source->row_count && source->rows[row].number <= range.top;
          row++) {
         own = like_page_begins(source, row, source, top) ? row : own;
@@ -541,8 +541,8 @@ static void mark_pages(const struct marking *m, const struct markup_edit *edit)
 
 /* ---- days ---- */
 
-/* The rows of one day have its name in any of them, or a letter of it in each. The same is true of
- * a class. Returns the name, or NULL if the rows do not need it or have several. */
+/* Returns the weekday or class of these rows. It may be written in any one of them, or with one
+ * letter in each. NULL: the first row has it already, or the rows have several. */
 static const char *name_of_rows(const struct marking *m, size_t column, markup_role *role)
 {
     char letters[DAY_SIZE] = "";
@@ -567,7 +567,7 @@ static const char *name_of_rows(const struct marking *m, size_t column, markup_r
     return sheet_spread(m->sheet, m->top, column)[0] == '\0' ? name : NULL;
 }
 
-/* Gives the rows the names that are to the left of this column of numbers. */
+/* Gives all rows the weekday or class that is written left of this column of lesson numbers. */
 static void name_rows(const struct marking *m, size_t numbers)
 {
     for (size_t column = numbers > MARGIN_MAX ? numbers - MARGIN_MAX : 0; column < numbers;
@@ -628,7 +628,7 @@ static void mark_lessons(const struct marking *m, struct range range)
 
 /* ---- all edits ---- */
 
-/* Where nothing is proposed, a column of values also runs through the title above the header. */
+/* If no header was detected, a marked column also covers the title rows. This undoes that. */
 static void free_title(const struct header *header)
 {
     const struct sheet *sheet = header->sheet;

@@ -20,14 +20,14 @@ const char *range_text(struct range range, struct notes *notes);
 
 enum markup_edit_reach {
     REACH_HERE,
-    REACH_LIKE, /* Also the same cells of similar sheets and printed pages. */
-    REACH_EACH, /* In each lesson of similar sheets. The range counts from a lesson's first cell. */
-    REACH_BLANK, /* No range: nothing is proposed for similar sheets. */
+    REACH_LIKE,  /* The edit also applies to the same cells of similar sheets and printed pages. */
+    REACH_EACH,  /* It applies in each lesson of similar sheets, counted from the lesson's start. */
+    REACH_BLANK, /* The edit has no range. It turns off layout detection for similar sheets. */
 };
 
 struct markup_edit {
     const struct sheet *sheet;
-    size_t page_top; /* like_pages_top() of the sheet. */
+    size_t page_top; /* The row by which similar pages are recognised: like_pages_top(). */
     struct range range;
     enum markup_edit_reach reach;
     markup_role role;

@@ -11,8 +11,8 @@ static bool has_text(const struct walk_heading *heading)
     return heading != NULL && heading->text[0] != '\0';
 }
 
-/* Whether `other` overrides a `heading` that reaches the column only across empty cells. It does if
- * the user has marked it, and it is nearer: in the row, or further right in the same header. */
+/* Whether `other` overrides `heading`, which reaches this column only across empty cells. The user
+ * must have marked `other`, and it must be nearer: in the row, or further right in the header. */
 static bool gives_way(const struct walk *walk, const struct walk_heading *heading,
     const struct walk_heading *other, size_t column)
 {
@@ -39,7 +39,7 @@ struct walk_heading *walk_heading(const struct walk *walk, markup_role role, siz
             gives_way(walk, above, walk->above[AS_PERIOD][column], column))) {
         above = NULL;
     }
-    /* A heading above the column is nearer than one that the row has for all its columns. */
+    /* A heading above the column wins over one that the row has for all its columns. */
     const bool is_over = has_text(above) &&
         (within == NULL ||
             (!within->is_above && (above->column > within->column || within->column > column)));
@@ -87,7 +87,7 @@ bool walk_has_role(const struct walk *walk, markup_role role)
 /* ---- taking the headings of a row ---- */
 
 struct row_shape {
-    size_t first_value, last_value; /* SHEET_WHOLE and 0 if it has none. */
+    size_t first_value, last_value; /* Columns with values. SHEET_WHOLE and 0 if there are none. */
     bool is_band;                   /* It has one heading and nothing else. */
     bool has_narrow;
 };
@@ -156,9 +156,9 @@ static struct walk_heading *heading_at(
     return heading;
 }
 
-/* A heading applies to its right. Alone in its row, or after the values, it applies to the whole
- * row, except the columns that have one in the same header. A detail between two values belongs to
- * the value before it. */
+/* Stores the row's headings for the columns to their right. A heading that is alone in its row, or
+ * after the values, applies to the whole row, except columns that have their own in the same
+ * header. A detail (such as a room) between two values belongs to the value before it. */
 static void take_row(struct walk *walk, by_role headings, size_t row, struct row_shape shape)
 {
     const struct sheet *sheet = walk->sheet;
@@ -202,7 +202,7 @@ static bool heads_table(const struct walk *walk, const struct walk_heading *head
     return heading->row >= walk->last_data && walk->sheet->rows[heading->row].markup->is_corrected;
 }
 
-/* Forgets the headings above this row: all, or only the narrow ones. */
+/* Forgets the headings above this row: all, or only those whose role has MARKUP_NARROW. */
 static void forget_above(struct walk *walk, size_t row, bool is_all)
 {
     for (unsigned role = AS_CLASS; role < MARKUP_ROLE_COUNT; role++) {
@@ -262,13 +262,13 @@ const char *walk_answer(const struct walk *walk, const struct text_question *que
     return options->ask != NULL ? options->ask(options->arg, question) : NULL;
 }
 
-/* Checks a heading. It asks only if the heading has a filled cell, but an answer applies to all. */
+/* Asks about an unclear heading. An answer is required only if it has values (is_needed). */
 static void check(const struct walk *walk, struct walk_heading *heading, bool is_needed)
 {
     const bool is_understood = walk->understands == NULL || walk->understands(heading, walk->notes);
     const bool is_questioned =
         is_understood && walk->is_uncertain != NULL && walk->is_uncertain(heading);
-    /* «вс» may be under only one day of this page, and be known from another page. */
+    /* A work's name like «вс» is looked up too: the user may have explained it on another page. */
     if (is_understood && !is_questioned && (heading->role != AS_WORK || !heading->is_above)) {
         heading->is_checked = true;
         return;

@@ -15,22 +15,22 @@
 /* A merged cell is one heading. */
 struct walk_heading {
     markup_role role;
-    const char *text; /* Never empty. An answer may have replaced that of the cell. */
+    const char *text; /* Never empty. The cell's text, or what the user has said that it means. */
     size_t row, last_row, column;
-    bool is_above; /* It is in a row without values. */
-    bool is_band;  /* It is alone in that row. */
+    bool is_above; /* The heading is above the values, not in a row that has values. */
+    bool is_band;  /* The heading is alone in a row without values. */
     void *meaning; /* For the caller, who may keep here what it has parsed. */
     const struct found_table *table;
     bool is_checked, is_waiting;
-    bool is_of_role;   /* An answer says that the heading only gives its cells a role. */
-    markup_role gives; /* That role. */
+    bool is_of_role;   /* The user has said that the heading only names the role of its cells. */
+    markup_role gives; /* The role that the user has named, if is_of_role is set. */
 };
 
 /* The caller sets the first five members, and zeroes the rest. */
 struct walk {
     const struct finder_options *options;
     struct notes *notes;
-    /* Whether the text fits its role. Otherwise options->ask is called. May be NULL: all do. */
+    /* Whether a heading's text fits its role; if not, options->ask is called. NULL: all fit. */
     bool (*understands)(const struct walk_heading *heading, struct notes *notes);
     /* Whether a heading that fits its role is still ambiguous, and is asked about. May be NULL. */
     bool (*is_uncertain)(const struct walk_heading *heading);
@@ -42,7 +42,7 @@ struct walk {
     size_t first_value; /* The first column in which the rows so far have values. */
     size_t first_row;   /* The first row of the table that has values. */
     size_t next_row, last_data;
-    bool has_asked, is_waiting; /* What walk_ask() has found for this table. */
+    bool has_asked, is_waiting; /* walk_ask() has run for this table; an answer is missing. */
     /* The headings by role and column: those of the header, and those within the table. */
     struct walk_heading **above[MARKUP_ROLE_COUNT], **within[MARKUP_ROLE_COUNT];
 };
@@ -60,7 +60,7 @@ bool walk_next(struct walk *walk);
 
 /* Whether a cell above the table or within it has this role, and a text. */
 bool walk_has_role(const struct walk *walk, markup_role role);
-/* Whether this cell of the row is for a value, and does not wait for an answer. It may be empty. */
+/* Whether this cell of the row has AS_VALUE, and needs no answer from the user. It may be empty. */
 bool walk_has_value(const struct walk *walk, size_t column);
 /* Returns the column's heading of this role, or NULL if none applies. walk_text() is then "". */
 struct walk_heading *walk_heading(const struct walk *walk, markup_role role, size_t column);
