@@ -6,7 +6,7 @@
 enum {
     PREFIX_SIZE = 8 + 1 + 8,
     KEY_SIZE = PREFIX_SIZE + 8 + 8,
-    /* Each entry rewrites the growing value, so that value is kept short. */
+    /* A row's list is closed at this many bytes. It is short, because each entry rewrites it. */
     VALUE_FULL = 300,
 };
 

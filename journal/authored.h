@@ -18,7 +18,8 @@ struct authored_entry {
     uint64_t session; /* 0: the entry has no session. */
 };
 
-/* Writes at once. The entry must be accepted, at level 11 or above. A family's is left out. */
+/* Adds the entry to its author's list, and writes at once. The entry must be accepted, at level 11
+ * or above. Entries of pupils and guardians are skipped. */
 void authored_note(struct facts *facts, const struct entry *entry, uint64_t index);
 
 /* Calls each() for the person's entries since this time, oldest first, until it returns false. */
@@ -26,7 +27,8 @@ typedef bool (*authored_cb)(void *arg, const struct authored_entry *entry);
 void authored_each(
     struct facts *facts, uint64_t person, int64_t since_ms, authored_cb each, void *arg);
 
-/* Whether an EntriesDisowned of the person covers the entry, at facts->as_of. */
+/* Whether the person has declared by an EntriesDisowned that she did not write the entry at
+ * `index`. Answers as of facts->as_of. */
 bool authored_is_disowned(struct facts *facts, uint64_t person, uint64_t session, uint64_t index);
 
 #endif

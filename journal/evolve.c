@@ -83,7 +83,7 @@ static void note_place(struct evolution *e, uint16_t event, const struct fact_ro
         (struct verdicts_place){.first = event, .last = event, .row = *row};
 }
 
-/* These rows are not facts, and do not count against the entry's memory limit. */
+/* Writes the rows that are not facts. They do not count against the entry's memory limit. */
 static void write_other_rows(struct evolution *e)
 {
     const Zhurnal__V1__Draft *draft = e->entry->draft;
@@ -126,7 +126,7 @@ void evolve_end(struct evolution *e, struct bytes *places)
 struct target {
     uint64_t index;
     uint32_t event;
-    struct bytes places; /* These are set only if the event is in an earlier entry. */
+    struct bytes places; /* The encoded rows of the entry's facts. Set only for an earlier entry. */
 };
 
 static bool is_own_id(const struct evolution *e, const Zhurnal__V1__EventRef *ref)
@@ -210,8 +210,8 @@ static void note_dropped_ids(struct evolution *e, struct fact fact)
     }
 }
 
-/* A correction is stored under the id of what it corrects. So all versions of a fact are in the
- * same rows, and go back to the same person if the merge is voided. */
+/* If two persons were merged, a correction gets the person's id from the fact that it corrects. So
+ * all versions of a fact are in the same rows, and stay together if the merge is voided. */
 static void keep_dropped_ids(struct evolution *e, struct fact *fact)
 {
     uint64_t *fields[EVENT_PERSONS_MAX];
@@ -297,11 +297,11 @@ static void retire_along(struct evolution *e, const struct fact *voided, size_t 
     }
 }
 
-/* The rule has checked that these rows hold no records. */
+/* Ends all facts of a removed person. The rule has checked that he has no marks or the like. */
 static void retire_person(struct evolution *e, uint64_t person, size_t k)
 {
     static const enum fact_row_kind kinds[] = {ROW_PERSON, ROW_PUPIL, ROW_ACCOUNT, ROW_CARDS};
-    /* Each row that is read counts against the limit, so levels without cards skip ROW_CARDS. */
+    /* Levels without cards skip ROW_CARDS: one more read could change an old entry's verdict. */
     const size_t count = sizeof kinds / sizeof *kinds - (e->level < LEVEL_OF_SECOND_YEAR);
     for (size_t r = 0; r < count; r++) {
         FOR_EACH_FACT_BACKWARDS_IN (fact, e->facts, stored(e, kinds[r], person), ANY_KIND) {
@@ -336,7 +336,7 @@ static void make_head(
     head->timeliness = verdict->timeliness;
 }
 
-/* A derive_cb. */
+/* Stores one new fact in its rows. A derive_cb. */
 static void add_fact(void *arg, const struct fact *fact)
 {
     struct evolution *e = arg;
@@ -366,7 +366,7 @@ static void add_fact(void *arg, const struct fact *fact)
     note_place(e, fact->event, &rows.at[0]);
 }
 
-/* From level 8 on, an end affects only assignments begun by then, so it gets a first day too. */
+/* Stores the end of an assignment. From level 8 on it affects only those begun by its day. */
 static void add_end(void *arg, const struct fact *fact)
 {
     struct fact end = *fact;
@@ -395,7 +395,7 @@ static bool correct_value(struct fact *fact, const Zhurnal__V1__EntryCorrected *
     }
 }
 
-/* An EntryCorrected has only the new text of homework. So its fact points to the whole event. */
+/* A corrected homework points to its last full HomeworkSet: an EntryCorrected has only the text. */
 static void lead_to_whole(struct fact *fact, const struct fact *old)
 {
     if (old->kind == KIND(HOMEWORK_SET)) {
@@ -464,7 +464,7 @@ static bool changes_nothing(const struct evolution *e, const Zhurnal__V1__Event 
     return makes_no_head(e, event) || (e->level >= LEVEL_OF_PROMISES && event_table_is_idle(event));
 }
 
-/* A derive_cb. A lesson keeps the number that level 1 recorded, through all corrections. */
+/* Stores a lesson, with the number that level 1 recorded. Corrections keep it. A derive_cb. */
 static void add_lesson(void *arg, const struct fact *fact)
 {
     struct evolution *e = arg;

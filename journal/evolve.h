@@ -29,7 +29,7 @@ struct evolution {
     uint32_t *offsets;               /* The offset of each event in the payload. */
     struct verdicts_place *places;
     size_t place_count, place_room;
-    /* The dropped ids in the facts that the current event has replaced. */
+    /* The ids of merged-away persons in the facts that the current event has replaced. */
     struct merges_ids replaced_ids;
     bool is_full; /* A row had no room for another fact. */
 };

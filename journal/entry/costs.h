@@ -13,31 +13,31 @@
 #endif
 
 enum {
-    /* The data of one entry: the verdicts and offsets of its events, and their places. */
+    /* For each event its verdict and offset, and for each row with its facts a verdicts_place. */
     COST_EVENT_VERDICT = 24,
     COST_EVENT_OFFSET = 4,
     COST_PLACE = 40,
-    /* Rows in memory. */
+    /* A fact, a row of facts and a bucket of a hash table, while they are in memory. */
     COST_FACT = 88,
     COST_ROW = 96,
     COST_BUCKET = 8,
-    /* The buffers for rows that are written. */
+    /* The buffers in which facts and verdicts are encoded before they are written. */
     COST_STORED_ROW = 2,
     COST_STORED_FACT = 99,
     COST_STORED_PLACE = 41,
     COST_STORED_VERDICT = 113,
     COST_STORED_EVENT_VERDICT = 31,
-    /* The calculation of means for final marks. */
+    /* The structs that are allocated to compute the means for final marks. */
     COST_TALLY = 32,
     COST_MEANS_SUMS = 40,
     COST_MEANS_PUPIL = 48,
     COST_MEANS_PAGE = 24,
     COST_MEANS_OWNER = 8,
-    /* From level 10 on: an EntryCorrected as a whole event, and each pupil of its attendance. */
+    /* From level 10: an EntryCorrected expanded to a full event; each pupil of its attendance. */
     COST_RESTATED = 256,
     COST_RESTATED_PUPIL = 48,
-    COST_HOMEWORK_PUPIL = 8, /* For each pupil whom that correction's homework names. */
-    /* The copy of a message that names an id which a merge has dropped, and each item of a list. */
+    COST_HOMEWORK_PUPIL = 8, /* For each pupil whom a corrected homework names. */
+    /* A protobuf message, and each list item, copied to replace the id of a merged person. */
     COST_RENAMED = 128,
     COST_RENAMED_ITEM = 8,
 };

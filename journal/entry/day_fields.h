@@ -9,7 +9,7 @@
 
 bool day_field_is_impossible(const ProtobufCFieldDescriptor *field, const struct wire_field *wire);
 
-/* Checks all fields that `type` knows in the same way, also those of nested messages. */
+/* Whether any field that `type` knows, also in nested messages, has a date that does not exist. */
 bool day_fields_have_impossible(const ProtobufCMessageDescriptor *type, struct bytes encoded);
 
 #endif

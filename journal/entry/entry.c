@@ -41,7 +41,8 @@ static int status_of(const void *decoded, const struct arena *arena)
 
 /* ---- encoding ---- */
 
-/* A salt is the first 16 bytes of SHA-256(key ‖ k u32), so one random key serves all parts. */
+/* The salt of personal text number k is the first 16 bytes of SHA-256(key ‖ k u32). So one random
+ * key serves all texts of an entry. */
 static void choose_salt(const uint8_t key[ENTRY_SALT_KEY_SIZE], uint32_t k, uint8_t salt[SALT_SIZE])
 {
     uint8_t hash[SHA256_SIZE];
@@ -280,7 +281,7 @@ void entry_hash(const struct entry *entry, uint8_t of_draft[SHA256_SIZE],
         sha256_so_far(&head->sha, of_draft);
     } else {
         head->size = 0;
-        entry_hash_draft(entry->slice, of_draft); /* protobuf allows other encodings too. */
+        entry_hash_draft(entry->slice, of_draft); /* A rare but valid protobuf layout. */
     }
     struct sha256 sha = head->sha;
     sha256_update(&sha, payload.data + head->size, payload.size - head->size);

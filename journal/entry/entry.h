@@ -36,8 +36,8 @@ int64_t entry_recorded_at(struct bytes payload);
 uint64_t entry_session(struct bytes payload);
 uint64_t entry_school(struct bytes payload);
 
-/* Returns the level that the leader stamped on the entry. The entry may have been validated at a
- * newer level, but it is not in transit for as long as several raises of the level take. */
+/* Returns the feature level that the leader wrote into the entry. The level may be raised before
+ * the entry is validated, but an entry is never under way long enough for several raises. */
 uint32_t entry_stamped_level(struct bytes payload);
 bool entry_is_of_level_1(struct bytes payload);
 
@@ -48,7 +48,7 @@ struct entry {
     const Zhurnal__V1__Draft *draft;
     const Zhurnal__V1__Principal *principal;
     int64_t recorded_at_ms;
-    bool is_plain; /* The draft is known to have the plain form of proto/codec/decode.h. */
+    bool is_plain; /* The draft is known to have the usual encoding (proto/codec/decode.h). */
 };
 
 /* Decodes what the rules read, without the fields that are newer than the entry. Does not decode
@@ -57,7 +57,7 @@ struct entry {
 int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry);
 
 /* entry_decode_as() is entry_decode() for the validator. It decodes only the fields that one
- * feature level knows, and counts the messages by their frozen sizes (levels.h). */
+ * feature level knows, and charges the arena fixed sizes (levels.h), whatever sizeof says. */
 struct entry_types {
     const struct frozen_type *draft, *principal;
     uint32_t level;
@@ -69,8 +69,8 @@ struct tree_head;
 
 /* The hash that identifies a repeated draft. It covers the draft's field, with tag and size. */
 void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE]);
-/* Computes entry_hash_draft() and the SHA-256 of the payload. A payload begins with its draft, so
- * the draft is hashed only once. The leaf of the school's tree continues from *head. */
+/* Computes entry_hash_draft() and the SHA-256 of the payload, which begins with the draft, in one
+ * pass. *head gets the hash state after the draft, to be reused for the school's Merkle leaf. */
 void entry_hash(const struct entry *entry, uint8_t of_draft[SHA256_SIZE],
     uint8_t of_payload[SHA256_SIZE], struct tree_head *head);
 

@@ -272,8 +272,8 @@ static int check_message(struct form *form, const ProtobufCMessage *message)
 
 /* ---- parts ---- */
 
-/* Whether the subject of this part may be the actor. A reason may be about nobody, and a message or
- * a request is often not about the persons whom it names. */
+/* Whether the personal text in this field may have the actor as its subject. A reason may be about
+ * nobody, and a message or a request is often not about the persons whom it names. */
 static bool is_from_actor(const struct form *form, const ProtobufCFieldDescriptor *field)
 {
     const ProtobufCMessageDescriptor *asked = &zhurnal__v1__data_requested__descriptor;
@@ -345,7 +345,7 @@ static int check_parts(struct form *form, const ProtobufCMessage *message)
     for (unsigned i = 0; i < type->n_fields && status == STATUS_OK; i++) {
         const ProtobufCFieldDescriptor *field = &type->fields[i];
         if (type == &zhurnal__v1__event__descriptor && is_alternative(field)) {
-            break; /* All remaining fields are kinds of events. */
+            break; /* The remaining fields are the members of the oneof Event.kind. */
         }
         if (field->label == PROTOBUF_C_LABEL_REPEATED) {
             status = field->type == PROTOBUF_C_TYPE_MESSAGE
@@ -386,7 +386,7 @@ static int check_event(struct form *form, size_t k)
     enter(form, "events", k);
     form->person_count = 0;
     form->is_message = event->kind_case == ZHURNAL__V1__EVENT__KIND_MESSAGE_SENT;
-    /* The page may belong to a single pupil, and only the facts could tell which one. */
+    /* A lesson's personal text may be about the page's only pupil, who is not known here. */
     form->refers = lesson_texts_count(event).in_parts > 0;
     if (event->day == 0 && draft->school != 0) {
         enter(form, "day", 0);

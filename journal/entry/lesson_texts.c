@@ -76,7 +76,7 @@ void lesson_texts_hide(const Zhurnal__V1__Event *event, const char *placeholder)
     struct lesson_text text;
     for (size_t i = 0; lesson_texts_at(event, i, &text); i++) {
         if (**text.in_draft != '\0') {
-            *text.in_draft = (char *)(uintptr_t)placeholder; /* No code changes a text. */
+            *text.in_draft = (char *)(uintptr_t)placeholder; /* Safe: no code writes to the text. */
         }
     }
 }

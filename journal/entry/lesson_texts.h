@@ -1,6 +1,6 @@
 /* What a teacher writes on a page: topics, homework, titles of works, notes, the plan, and names of
- * files. Such a text is stored in the draft if it is for the class, and in a part if it is for
- * single pupils. Older programs put both into the draft. Any thread. */
+ * files. A text for the class is stored in the draft, and one for single pupils as an erasable
+ * personal text (a "part"). Older programs put both into the draft. Any thread. */
 #ifndef JOURNAL_ENTRY_LESSON_TEXTS_H
 #define JOURNAL_ENTRY_LESSON_TEXTS_H
 
@@ -11,7 +11,7 @@
 /* The two fields in which an event may have one text. Both pointers point into the event. */
 struct lesson_text {
     char **in_draft;
-    uint32_t *part; /* NULL for an EntryCorrected, which has none. */
+    uint32_t *part; /* The number of the personal text. NULL for an EntryCorrected. */
 };
 
 /* Finds the event's text number i, from 0, which may be empty. False: the event has no more. */

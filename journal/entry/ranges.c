@@ -108,7 +108,7 @@ static void add_field(struct checks *checks, struct field_check check)
         check.offset = field->offset;
         check.limit = (uint64_t)check.range->highest;
     } else {
-        check.offset = offsetof(ProtobufCMessage, descriptor); /* A descriptor is never NULL. */
+        check.offset = offsetof(ProtobufCMessage, descriptor); /* Never NULL, so always checked. */
     }
     *checks->fields_end++ = check;
 }

@@ -1,14 +1,14 @@
-/* The ranges of the numbers, enums and bytes in events (ranges.def). Threads: any, once they are
- * made. */
+/* The values that are allowed for the numbers, enums and bytes in events (ranges.def). Threads:
+ * any, after ranges_make(). */
 #ifndef JOURNAL_ENTRY_RANGES_H
 #define JOURNAL_ENTRY_RANGES_H
 
 #include "base/arena.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* The days that an event may name. Every read call takes them, and they decide verdicts, so they
- * never change. The import takes dates from 1900 on. Reads look at the months around a day, and an
- * open span ends in 9999 for them. */
+/* The first and last day that an event may name. They decide verdicts, so they never change, and
+ * every read call accepts them. Imports take dates from 1900 on. The last day leaves a margin, as
+ * reads look at the months around a day, and use 9999 for "no end". */
 enum { RANGES_FIRST_DAY = 19000101, RANGES_LAST_DAY = 99971231 };
 
 enum range_unit { RANGE_ANY, RANGE_NUMBER, RANGE_DAY, RANGE_BYTES };
@@ -24,12 +24,12 @@ struct field_range {
 
 /* Whether the field needs a row in ranges.def. Messages, texts, flags and ids need none. */
 bool ranges_apply_to(const ProtobufCFieldDescriptor *field);
-/* Returns the field's range at this level, or NULL if no row up to this level lists the field. */
+/* Returns the field's range at this feature level, or NULL if ranges.def has none up to it. */
 const struct field_range *ranges_find(
     const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field, uint32_t level);
 
-/* The rows of one level, arranged so that a check looks up no name. draft: the type as that level
- * knows it. The result lives in the arena. NULL: no memory. */
+/* The ranges of one feature level, prepared so that a check needs no lookup by name. `draft` is the
+ * Draft type as that level knows it. The result lives in the arena. NULL: no memory. */
 struct ranges;
 const struct ranges *ranges_make(
     const ProtobufCMessageDescriptor *draft, uint32_t level, struct arena *arena);

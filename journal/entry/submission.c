@@ -227,7 +227,7 @@ static int take_field(const struct wire_field *field, struct arena *arena,
             : error_set(err, STATUS_INVALID,
                   "AppendRequest.session is not an id: send a fixed64 in 1 … 2^53 - 1, or none");
     default:
-        return STATUS_OK; /* The draft was already read, and newer fields are skipped. */
+        return STATUS_OK; /* Skip the draft, which was read before, and unknown fields. */
     }
 }
 

@@ -31,7 +31,7 @@ enum {
 
 struct submission {
     struct bytes slice;              /* The bytes of the draft. Borrowed from the request. */
-    const Zhurnal__V1__Draft *draft; /* The slice decoded, in the arena. */
+    const Zhurnal__V1__Draft *draft; /* The decoded form of `slice`, in the arena. */
     const uint8_t *entry_id;         /* ENTRY_ID_SIZE bytes in the draft. */
     Zhurnal__V1__Personal **personal;
     size_t personal_count;

@@ -19,23 +19,23 @@ enum {
     SEALED_SUBJECT = 1
 };
 
-/* The entry that is asked about, and the blocks that count for it. */
+/* The entry whose texts may be blocked or erased, and which TextsBlocked events to consider. */
 struct question {
-    struct facts *schools; /* The entry's school; for school 0, all schools with blocks. */
+    struct facts *schools; /* The facts of the entry's school; for school 0, of all with blocks. */
     size_t school_count;
-    const struct coverage_trial *trial; /* NULL: none. */
+    const struct coverage_trial *trial; /* A block whose effect is being counted, or NULL. */
     uint64_t index;
     struct bytes entry_id;
-    bool needs_level_12; /* Blocks from below level 12 do not count. */
+    bool needs_level_12; /* Ignore blocks that were recorded below feature level 12. */
     uint64_t seen; /* A block that was voided after this index counts. 0: no voided one does. */
 };
 
 /* What covers a text. Each member is an enum coverage. */
 struct cover {
-    uint8_t recorded;   /* The result by the recorded blocks and erasure records. */
-    uint8_t with_trial; /* The result if the trial's block is erased too. */
-    uint8_t by_trial;   /* Whether the trial covers the text for anybody. */
-    uint8_t missed;     /* Whether the trial would cover the text, if it were of level 12. */
+    uint8_t recorded;   /* The result from only the blocks and erasures that are in the log. */
+    uint8_t with_trial; /* The result if question.trial, the block being tried, is erased too. */
+    uint8_t by_trial;   /* Whether the block being tried covers the text for any person. */
+    uint8_t missed;     /* Whether that block would cover the text only if it were of level 12. */
 };
 
 static const struct cover no_use = {COVERAGE_ERASED, COVERAGE_ERASED, COVERAGE_OPEN, COVERAGE_OPEN};
@@ -132,8 +132,8 @@ static struct cover for_person(
     return cover;
 }
 
-/* A name or a contact belongs to the person of its event, whatever subject a client has given it.
- * So a block for one person can never hide the name of another. */
+/* A name or a contact belongs to the person of its event, whatever Personal.subject says. So
+ * blocking one person's texts can never hide the name of another. */
 static struct cover for_use(const struct question *q, const struct text_use *use, uint64_t subject)
 {
     struct cover cover = no_use;
@@ -156,7 +156,7 @@ static struct cover for_use(const struct question *q, const struct text_use *use
     return cover;
 }
 
-/* The use that is assumed for a part that no event names. */
+/* A personal text that no event refers to is treated as a note. */
 static const struct text_use stray = {.category = CATEGORY(NOTE)};
 
 /* ---- entries ---- */
@@ -248,7 +248,8 @@ enum coverage coverage_of_note(
 
 /* ---- all schools ---- */
 
-/* Each start calls this and the next function. An erasure that a stale row hides is done later. */
+/* A node calls this and the next function at each start, so they do not wait for the scan of the
+ * views. If a stale row hides an erasure, that erasure is done later. */
 uint64_t coverage_newest_erasure(struct txn *txn, struct journal *journal)
 {
     uint64_t index = 0;
@@ -307,7 +308,8 @@ struct one_record {
     struct bytes *sealed;
     size_t count;
     struct cover *covers;
-    struct coverage_tried *tried; /* Its kind is UNNAMED until an event names the part. */
+    /* For each personal text. kind is UNNAMED until an event uses it. */
+    struct coverage_tried *tried;
 };
 
 enum { UNNAMED = UINT16_MAX };
@@ -321,7 +323,7 @@ static void *take(struct one_record *r, size_t count, size_t size)
     return memory;
 }
 
-/* A client that has left out the school may have meant any school. */
+/* For an entry of school 0, uses the blocks of all schools: its client may have meant any one. */
 static void ask_all_schools(struct one_record *r)
 {
     size_t count = 0;

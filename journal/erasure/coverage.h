@@ -23,21 +23,21 @@
 enum coverage {
     COVERAGE_OPEN,
     COVERAGE_BLOCKED, /* A block in force hides it. */
-    COVERAGE_ERASED,  /* An applied, accepted erasure record covers it. The log may have it. */
+    COVERAGE_ERASED,  /* An accepted erasure record covers the text. It may still be in the log. */
 };
 
 /* ---- for readers: `facts` are those of the entry's school, and their arena is used ---- */
 
-/* Returns false if the school has never had a block: then no text is hidden. Reads one row once. */
+/* Whether the school has ever had a TextsBlocked. If not, no text is hidden. Reads one row once. */
 bool coverage_has_blocks(struct facts *facts);
 
-/* A part, as one event names it. */
+/* One personal text (a "part" of an entry), and the event that refers to it. */
 struct coverage_text {
     uint64_t index;       /* The entry's index. */
     struct bytes payload; /* The entry's payload. */
     uint32_t offset;      /* The event's offset in the payload, as in fact.offset. */
     uint32_t part;        /* The part's number, from 1. */
-    struct bytes sealed;  /* The part itself, from entry_sealed(). */
+    struct bytes sealed;  /* The encoded text, from entry_sealed(). */
 };
 
 /* Returns what covers the text. Show the text only if the result is COVERAGE_OPEN. */
@@ -54,7 +54,7 @@ enum coverage coverage_of_note(
 /* The index of the newest accepted TextsErased in the views, of any school. 0: there is none. */
 uint64_t coverage_newest_erasure(struct txn *txn, struct journal *journal);
 
-/* The first accepted TextsErased after this index, of any school. index 0: there is none. */
+/* coverage_erasure_after() finds any school's next accepted TextsErased. index 0: there is none. */
 struct coverage_erasure {
     uint64_t index;
     int64_t recorded_at_ms;
@@ -74,8 +74,8 @@ struct coverage_parts {
 int coverage_of_record(struct txn *txn, struct journal *journal, const struct record *record,
     struct arena *arena, struct coverage_parts *parts);
 
-/* Does what coverage_of_record() does, for a record from a node that has applied the log at least
- * up to `seen`. A block that was voided after that index counts too. */
+/* Like coverage_of_record(), for a record from a node that has applied the log at least up to
+ * `seen`. A block that was voided after `seen` still counts, as that node may not know it. */
 int coverage_of_record_since(struct txn *txn, struct journal *journal, const struct record *record,
     uint64_t seen, struct arena *arena, struct coverage_parts *parts);
 
@@ -89,22 +89,23 @@ static inline enum coverage coverage_of_part(const struct coverage_parts *parts,
 
 struct coverage_trial {
     struct journal *journal;
-    struct fact_list block; /* A fact for each id (facts/blocks.h). It need not be recorded. */
+    /* The block to try, as one fact for each id of its person. It need not be recorded. */
+    struct fact_list block;
     const struct fact
-        *erasure_record; /* Only what was recorded before this one counts. NULL: all counts. */
+        *erasure_record; /* Ignore blocks and erasures from this one on. NULL: ignore none. */
 };
 
 struct coverage_tried {
-    bool is_covered;  /* The block covers the part for at least one of those whom it serves. */
-    bool is_erased;   /* The block's erasure record removes the part. */
-    bool is_missed;   /* A block of level 12 would cover the part. */
-    uint8_t before;   /* Its enum coverage before that erasure record. */
+    bool is_covered;  /* The block covers this personal text for at least one of its persons. */
+    bool is_erased;   /* The text is erased once the block gets its erasure record. */
+    bool is_missed;   /* The block is below level 12, and only for that does not cover the text. */
+    uint8_t before;   /* The text's enum coverage before the block's erasure record. */
     uint8_t category; /* A zhurnal.v1.TextCategory. */
     uint16_t kind;    /* The kind of an event that names the part. 0: no event does. */
 };
 
-/* Finds which parts of the record the trial's block covers. The record must be of the block's
- * school, or of school 0. Returns the number of its parts, or 0. *parts is in the arena. */
+/* Finds which personal texts of the record trial->block covers. The record must be of the block's
+ * school, or of school 0. Returns the number of its texts, or 0. *parts is in the arena. */
 size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
     const struct record *record, struct arena *arena, const struct coverage_tried **parts);
 
@@ -112,20 +113,20 @@ size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
  *
  * These count as notes about those pupils. A block hides them, but no erasure changes a draft. */
 
-/* Returns what covers those texts. Pass an event of the entry at `index`, with its recorded ids. */
+/* Returns what covers an event's texts for single pupils. Pass the event as recorded at `index`. */
 enum coverage coverage_of_draft(struct journal *journal, struct facts *facts, uint64_t index,
     struct bytes payload, const Zhurnal__V1__Event *event);
 
 struct coverage_draft {
     uint32_t event; /* Its number, from 1. */
     uint32_t texts;
-    bool is_covered; /* The trial's block covers the texts for at least one of their pupils. */
-    bool is_hidden;  /* Blocks, with the trial's, cover the texts for all their pupils. */
+    bool is_covered; /* trial->block covers the texts for at least one of their pupils. */
+    bool is_hidden;  /* The recorded blocks and trial->block together cover them for all pupils. */
 };
 typedef void (*coverage_draft_cb)(void *arg, const struct coverage_draft *found);
 
-/* Calls each() for every event of the record that has texts for single pupils in its draft, covered
- * or not. The trial's block may be empty. The arena needs JOURNAL_ARENA_LIMIT. */
+/* Calls each() for every event of the record that has texts for single pupils in its draft, blocked
+ * or not. trial->block may be empty. The arena needs JOURNAL_ARENA_LIMIT. */
 void coverage_each_draft(struct txn *txn, const struct coverage_trial *trial,
     const struct record *record, struct arena *arena, coverage_draft_cb each, void *arg);
 

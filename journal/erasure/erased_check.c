@@ -87,8 +87,8 @@ static int put_aside(struct erased_check *check, const struct record *record,
         : STATUS_IO;
 }
 
-/* The digest trusts the hash of an erased record. So a record of this kind must have a part that an
- * erasure record or a block can cover. */
+/* The hash that an erased record claims cannot be recomputed, and is trusted. So such a record must
+ * really lack a personal text, for which an erasure record or a block is then required. */
 int erased_check_take(struct erased_check *check, const struct record *record,
     const struct erased_withheld *withheld, struct arena *arena)
 {
@@ -132,7 +132,7 @@ static int check_next(
         .kind = RECORD_COMMAND,
         .payload = bytes_of(payload, head.payload_size)};
     struct coverage_parts covered;
-    /* A node whose log is shorter may not know yet that a block was voided. */
+    /* The node that sent the records may not know of a block's void after its last index. */
     int status =
         coverage_of_record_since(txn, journal, &record, check->last_index, arena, &covered);
     for (size_t i = 0; i < head.part_count && status == STATUS_OK; i++) {

@@ -14,20 +14,20 @@
 
 #include <stdio.h>
 
-/* The parts that a running node has left out only when sending a record, as a block covers them. */
+/* The personal texts that a running node still stores, but did not send, as they are blocked. */
 struct erased_withheld {
     const uint32_t *parts; /* In ascending order. */
     size_t count;
-    bool is_stored_whole; /* The node's own record is not of the kind "erased". */
+    bool is_stored_whole; /* On the node's disk the record is not of the kind RECORD_ERASED. */
 };
 
 struct erased_findings {
     uint64_t records, parts; /* Records and parts that lack a text. */
-    uint64_t uncovered;      /* How many of these parts no erasure record covers. */
+    uint64_t uncovered;      /* How many of the missing texts no erasure record covers. */
     uint64_t index;          /* The entry of the first uncovered part. */
     uint32_t part;
     struct {
-        uint64_t count, index; /* Withheld parts that no block covers, and the first of them. */
+        uint64_t count, index; /* Withheld texts that no block covers; the first one's entry. */
         uint32_t part;
     } unblocked;
 };
@@ -37,7 +37,7 @@ struct erased_check {
     const char *directory;
     FILE *file;
     struct buffer scratch;
-    uint64_t set_aside, last_index; /* How many records are in the file; the last one taken. */
+    uint64_t set_aside, last_index; /* The number of records in `file`; the last index checked. */
     struct erased_findings found;   /* The findings in the records so far. */
 };
 

@@ -7,8 +7,8 @@
 
 #include "journal/journal.h"
 
-/* Sets *erasure_record to the index of the newest one that the views have applied, if that is above
- * the scrubbed index of the log, and otherwise to 0. Returns the status of the views. */
+/* Sets *erasure_record to the index of the newest applied TextsErased, or to 0 if the log was
+ * already cleaned up to it (the scrubbed index). Returns the status of the views. */
 int scrub_due(const struct log *log, struct journal *journal, uint64_t *erasure_record);
 
 /* True if a committed entry after the index `applied` and above the scrubbed index has a
@@ -19,7 +19,7 @@ bool scrub_may_become_due(const struct log *log, uint64_t applied);
 struct scrub {
     struct log *log;
     struct journal *journal;
-    uint64_t erasure_record;                                    /* From scrub_due(). */
+    uint64_t erasure_record; /* The index of the newest erasure to apply, from scrub_due(). */
     void (*progress)(void *arg, uint64_t done, uint64_t total); /* In records. May be NULL. */
     void *arg;
     uint64_t records, parts; /* How many records were changed, and parts erased. */
@@ -32,8 +32,8 @@ int scrub_copy(struct scrub *scrub, struct error *err);
 /* A search for the newest erasure record whose texts are all gone from the log. Zero it first. */
 struct scrub_search {
     uint64_t
-        erasure_record; /* As far as the log was read. 0: there is none above the scrubbed index. */
-    uint64_t next;      /* The search ends when this index reaches erasure_record. */
+        erasure_record; /* The result so far, as a log index. 0: none above the scrubbed index. */
+    uint64_t next;      /* The next log index to read. The search ends at erasure_record. */
 };
 
 /* Searches one more piece of the log. It only reads, so any thread of a node may call it. */

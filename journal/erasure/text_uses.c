@@ -19,8 +19,9 @@ struct search {
     text_use_cb each;
     void *arg;
     enum event_texts texts;
-    bool has_persons; /* Persons are looked up at the first part: most events have no parts. */
-    uint64_t person;  /* If the event is about one person, `use` points here. */
+    /* The persons were looked up. That waits for the first personal text: most events have none. */
+    bool has_persons;
+    uint64_t person; /* If the event is about one person: his id. use.persons points here. */
     struct text_use use;
 };
 
@@ -39,8 +40,8 @@ static uint64_t of_actor(const struct text_event *of, uint32_t field)
     return wire_first(of->draft, DRAFT_ACTOR, &actor) ? wire_scalar(actor, field, 0) : 0;
 }
 
-/* Finds the fact that `ref` names. The result must never change, so a later entry with the same id
- * does not count, and neither does a fact that its row may forget. */
+/* Finds the fact that `ref` names. The result must never change, so this ignores a later entry with
+ * the same id, and rows that keep only their newest fact. */
 static const struct fact *find_named(const struct text_event *of, const Zhurnal__V1__EventRef *ref)
 {
     struct facts *facts = of->facts;
@@ -106,7 +107,7 @@ static uint64_t pupil_of_place(const struct text_event *of, uint64_t page, uint6
     return page != 0 ? pupil_of_page(of, page) : lesson != 0 ? pupil_of_lesson(of, lesson) : 0;
 }
 
-/* Does what pupil_of_place() does, by all fields of a message that can lead to a page. */
+/* Finds the page by the message's page, work, remark or lesson. Returns its only pupil, or 0. */
 static uint64_t pupil_of_fields(const struct text_event *of, const ProtobufCMessage *message)
 {
     const struct fact *work =
@@ -215,7 +216,7 @@ static void find_persons(struct search *s)
     }
 }
 
-/* Returns text_use.since_level_12 for the parts that this message of the event names. */
+/* Returns one more person whom the texts are about, for blocks from level 12 on; or 0. */
 static uint64_t find_other_person(const struct search *s, const ProtobufCMessage *holder)
 {
     if (s->texts == TEXTS_OF_RECIPIENTS) {
@@ -235,13 +236,13 @@ static uint64_t find_other_person(const struct search *s, const ProtobufCMessage
 
 /* ---- parts ---- */
 
-/* A form_part_cb. */
+/* Passes one personal text of the event to the search's callback. A form_part_cb. */
 static void add_use(
     void *arg, const ProtobufCMessage *holder, const ProtobufCFieldDescriptor *field, uint32_t part)
 {
     struct search *s = arg;
     const bool is_phone = form_names_a_phone(field);
-    /* An older node does not know the field, and all nodes must erase the same texts. */
+    /* Skip phones of older entries: older nodes do not know them, and all must erase the same. */
     if (is_phone && entry_stamped_level(s->of->payload) < LEVEL_OF_SIGNATURES) {
         return;
     }

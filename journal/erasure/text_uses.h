@@ -17,7 +17,7 @@ struct text_event {
     const Zhurnal__V1__Event *event;
 };
 
-/* One field of an event that names a part. */
+/* One field of an event that refers to a personal text by its number, `part`. */
 struct text_use {
     uint32_t part;
     uint32_t kind; /* The kind of the event. */
@@ -29,8 +29,8 @@ struct text_use {
         const uint64_t *at;
         size_t count;
     } persons[2];
-    /* Another person whom the text is about, for blocks of level 12 or later only; 0: nobody. An
-     * older block must cover the same as before, because its erasure is done and printed. */
+    /* Another person whom the text is about, or 0. Only a TextsBlocked of level 12 or later uses
+     * this: an older one must cover what it always did, as its erasure is done and printed. */
     uint64_t since_level_12;
 };
 
@@ -39,7 +39,7 @@ typedef void (*text_use_cb)(void *arg, const struct text_use *use);
 
 void text_uses_each(const struct text_event *event, text_use_cb each, void *arg);
 
-/* Calls `each` once, with part 0, if the event's texts of entry/lesson_texts.h are for single
+/* Calls `each` once, with part 0, if the event's lesson texts (entry/lesson_texts.h) are for single
  * pupils: the event is on a pupil's own page, or is about homework that names pupils. */
 void text_uses_in_draft(const struct text_event *event, text_use_cb each, void *arg);
 

@@ -53,7 +53,7 @@ static void derive_absence_reported(struct derivation *d)
     derive_add(d);
 }
 
-/* The pupil's own row is not used, because a family could fill it up, and the office needs it. */
+/* Reports are not stored in the pupil's main row: a family could fill it, and block the office. */
 static void rows_of_report(struct fact_rows *rows, const struct fact *fact)
 {
     fact_rows_add(rows, ROW_MESSAGES, fact->excuse.pupil, fact_month(fact->day));

@@ -20,7 +20,7 @@ static bool is_of_office(struct validation *j, uint64_t person)
     return false;
 }
 
-/* An acting head who could sign in as the head could extend his own appointment. */
+/* Only the real head may give the head a code: an acting head could use it to extend his term. */
 static bool may_as_head(struct validation *j, uint64_t person)
 {
     return j->level < LEVEL_OF_LEAVERS || !protection_is_head(j->facts, person, j->today) ||
@@ -44,7 +44,7 @@ static bool check_giver(struct validation *j, const Zhurnal__V1__CredentialSet *
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     if (actor->person == set->person) {
-        return true; /* Even if not registered yet: the head of a new school needs that. */
+        return true; /* Even an unregistered person may set his own, as a new school's head must. */
     }
     if (!may_give_code(j, set->person) || !set->one_time) {
         return validator_refuse_about(j, RULE_ROLE_MAY_NOT, set->person);

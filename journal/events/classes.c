@@ -204,7 +204,7 @@ const struct event_row event_subject_defined = {
     .is_referred_to = is_subject_referred_to,
 };
 
-/* Below level 11 the validator sees none of these fields. */
+/* Checks a group's classes and division. Below feature level 11 these fields read as empty. */
 static bool check_division(struct validation *j, const Zhurnal__V1__GroupFormed *formed)
 {
     for (size_t i = 0; i < formed->n_class_ids; i++) {

@@ -7,8 +7,9 @@
 #include "journal/rules/known.h"
 #include "proto/short_names.h"
 
-/* A closing must not hide a recorded lesson, or freeze its marks. Only the days until today are
- * checked: a wrong clock may have left lessons far ahead, and closing today must always work. */
+/* A school cannot be closed from before a recorded lesson, as that would hide it or freeze its
+ * marks. Lessons after today, left by a wrong clock, are ignored: closing today must always
+ * work. */
 static bool rule_school_closed(struct validation *j)
 {
     const uint32_t day = j->event->day;

@@ -5,8 +5,8 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* An EntryCorrected that has a reference and a value is validated as the whole event, and never
- * comes here. */
+/* Always refuses. A complete EntryCorrected is validated as the event that it corrects, so only one
+ * without a reference or a value gets here. */
 static bool rule_entry_corrected(struct validation *j)
 {
     return validator_refuse(j, RULE_VALUE_MISSING);

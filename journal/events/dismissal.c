@@ -6,8 +6,8 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* Nobody may end or restore a role that he could not revoke, or decide about himself. But a person
- * whom the founder has since made the head may change his own old dismissal. */
+/* Nobody may end or restore a role that he could not revoke, or decide on his own dismissal. But a
+ * person whom the founder has since made the head may change his own old dismissal. */
 static bool check_decider(struct validation *j, uint64_t person, uint32_t last_day)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;

@@ -197,7 +197,7 @@ static const Zhurnal__V1__EventRef *block_of_erasure(const Zhurnal__V1__Event *e
     return event->texts_erased->blocked;
 }
 
-/* The rule has checked that the person's ids are still those of the block. */
+/* Copies the TextsBlocked for each id of its person. The rule checked that the ids are the same. */
 static void derive_texts_erased(struct derivation *d)
 {
     if (d->target.fact != NULL) {

@@ -18,7 +18,7 @@
 
 /* ---- existing marks ---- */
 
-/* A period has one final mark. It may come from another school's sheet, not from a FinalMarkSet. */
+/* Refuses a second final mark for the period. The first may have come from another school. */
 static bool check_key(struct validation *j, uint64_t pupil, uint64_t subject, uint64_t period)
 {
     FOR_EACH_FACT_OF_PAIR (fact, j->facts, ROW_FINALS, pupil, subject, ANY_KIND) {
@@ -93,8 +93,8 @@ static void warn(
     }
 }
 
-/* Returns the day on which the pupil must be on the page. Exams end after the year's last day, and
- * graduates may leave in between. From level 11 on they still get their marks. */
+/* Returns the day on which the pupil must belong to the page. From level 11 on that may be the
+ * year's last day, so that a graduate who leaves before the exams end still gets his marks. */
 static uint32_t day_on_page(struct validation *j, uint64_t pupil, const struct lesson_place *place)
 {
     if (j->level < LEVEL_OF_SECOND_YEAR ||
@@ -151,7 +151,7 @@ static bool rule_final_mark_set(struct validation *j)
         return false;
     }
     place.possible_since_ms = listed.possible_since_ms;
-    /* A correction keeps the period, and a pupil who has left the school has no grade. */
+    /* A correction skips this check: it keeps the period, and a pupil who left has no grade. */
     uint8_t grade = marks_grade_of(j, set->pupil, listed.day);
     bool is_known = j->replaced != NULL && j->level >= LEVEL_OF_LEAVERS;
     if (!is_known &&
@@ -244,8 +244,8 @@ static bool rule_marks_brought(struct validation *j)
         !locks_check_result(j, brought->pupil, brought->subject, period)) {
         return false;
     }
-    /* Overall marks are set by the school that issues the certificate. Only an import from its own
-     * former journal may bring one, and the secretary's entries here are not imports. */
+    /* An overall mark (for the certificate) cannot be brought from another school: this school sets
+     * it. Only an import from its own former journal may record one with this event. */
     if (j->level >= LEVEL_OF_SIGNATURES && !j->is_import &&
         period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL) {
         return validator_refuse(j, RULE_OVERALL_NOT_BROUGHT);

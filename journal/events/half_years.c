@@ -27,7 +27,7 @@ static bool has_signed_page(const struct taught *t)
     return false;
 }
 
-/* A final mark from another school counts too. */
+/* Whether the pupil has a final mark in this subject and year, even one from another school. */
 static bool has_final_mark_of(const struct taught *t, uint64_t pupil)
 {
     FOR_EACH_FACT_OF_PAIR (fact, t->facts, ROW_FINALS, pupil, t->subject, ANY_KIND) {
@@ -95,7 +95,7 @@ static bool rule_half_year_marks_set(struct validation *j)
     if (!ok) {
         return false;
     }
-    /* The list in force is at the end of the row, and begins with a fact without a subject. */
+    /* Read the grade's newest list backwards. A fact without a subject marks its beginning. */
     FOR_EACH_FACT_BACKWARDS (named, j->facts, ROW_HALF_YEARS, set->year, ANY_KIND) {
         if (named->course.grade != set->grade) {
             continue;

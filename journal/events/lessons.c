@@ -201,7 +201,7 @@ const struct event_row event_attendance_taken = {
     .may_void = may_void_attendance,
 };
 
-/* A correction may keep a work that was voided since: an EntryCorrected cannot leave it out. */
+/* A corrected homework may keep its work even if that was voided: a correction cannot drop it. */
 static bool check_work_for_photos(struct validation *j, uint64_t lesson, uint64_t id)
 {
     if (j->replaced != NULL && j->replaced->text.work == id) {

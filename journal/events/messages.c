@@ -67,7 +67,8 @@ static bool may_write_about(struct validation *j, uint64_t pupil)
             people_teaches_pupil(j->facts, actor(j), pupil, j->today));
 }
 
-/* A restricted guardian passes this check. From level 13 on check_conversations() refuses him. */
+/* A guardian with restricted rights passes this check. From level 13 on, check_conversations()
+ * refuses the message to him. */
 static bool may_write_to_guardian(struct validation *j, uint64_t guardian)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PERSON, guardian, KIND(GUARDIAN_LINKED)) {
@@ -100,7 +101,6 @@ static uint64_t own_child(struct validation *j, const struct fact *fact)
     return link.state == LINK_OPEN ? link.pupil : 0;
 }
 
-/* Whether the person is the pupil's class teacher, or teaches him. */
 static bool is_teacher_of(struct validation *j, uint64_t person, uint64_t pupil)
 {
     uint64_t class_id = class_of(j, pupil);
@@ -136,7 +136,7 @@ static bool may_write_to_staff(struct validation *j, uint64_t person)
 
 /* ---- who received a message ---- */
 
-/* A person who has left the staff loses the messages of his work, even if he is a parent. */
+/* A person who has left the staff loses access to his work messages, even if he is a parent. */
 static bool has_left_work(struct validation *j)
 {
     return j->level >= LEVEL_OF_SECOND_YEAR && !people_is_at_work(j->facts, actor(j), j->today);
@@ -153,8 +153,8 @@ static bool is_stored_for(struct validation *j, uint64_t of)
         !(sent->message.is_of_work && has_left_work(j));
 }
 
-/* A pupil may answer a message to his family, even if he may not read it. Below level 12 such
- * answers are all that he can write, and front ends rely on that. */
+/* Whether the message went to the actor or his class. So a pupil may answer one to his family, even
+ * if he may not read it. Below level 12 he can write nothing else; front ends rely on it. */
 static bool has_received_himself(struct validation *j, uint32_t day)
 {
     return is_stored_for(j, actor(j)) || is_stored_for(j, class_on(j, actor(j), day));
@@ -171,7 +171,8 @@ static bool has_received_for_child(struct validation *j, uint32_t day)
     return false;
 }
 
-/* The refusal is the same as for a stranger's message, so a limited certificate learns nothing. */
+/* Whether the caller's certificate is limited to roles that may not see the message. It is then
+ * refused as a stranger's message would be, so the caller learns nothing. */
 static bool is_hidden_from_key(struct validation *j)
 {
     const struct message_reader reader = {.facts = j->facts, .person = actor(j), .today = j->today};
@@ -180,8 +181,8 @@ static bool is_hidden_from_key(struct validation *j)
             (uint32_t)j->entry->draft->actor->role);
 }
 
-/* Both tests below are needed. Only has_received_himself() lets a pupil answer for his family, and
- * only messages_ways() knows the class teacher's copy of an announcement. */
+/* Checks that the actor got the message that he answers. has_received_himself() lets a pupil answer
+ * for his family, and messages_ways() adds a class teacher's copy of an announcement. */
 static bool check_received(struct validation *j)
 {
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
@@ -232,14 +233,14 @@ struct conversation_check {
     bool has_guardian, has_others, is_closed, is_of_stranger;
 };
 
-/* A derive_cb. */
+/* Checks the conversation with one recipient of the message. A derive_cb. */
 static void note_addressee(void *arg, const struct fact *fact)
 {
     struct conversation_check *check = arg;
     struct validation *j = check->j;
     struct conversation c;
     if (fact->message.of == 0) {
-        return; /* Such a fact is stored in no row. */
+        return; /* The fact is for nobody, and will not be stored. */
     }
     if (!conversations_of(j->facts, fact, &c)) {
         check->has_others |= fact->message.of != fact->author;
@@ -253,7 +254,7 @@ static void note_addressee(void *arg, const struct fact *fact)
 
 static void derive_message_sent(struct derivation *d);
 
-/* Checks the facts that the message would store, so that the rule and the reads cannot differ. */
+/* Checks the very facts that the message would store, so that this rule and read calls agree. */
 static bool check_conversations(struct validation *j)
 {
     const uint64_t about = j->event->message_sent->about;
@@ -285,8 +286,8 @@ static bool check_conversations(struct validation *j)
         validator_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
 }
 
-/* An answer that names another child must not reopen the conversation of the message that it
- * answers, neither now nor after a later restriction. */
+/* A reply must not get around a closed conversation by naming another child, even if the guardian's
+ * rights are restricted only later. */
 static bool check_answered(struct validation *j)
 {
     const uint64_t about = j->event->message_sent->about;
@@ -375,7 +376,7 @@ static bool check_message(struct validation *j)
     if (only_answers || named == 0 || named > RECIPIENTS_MAX) {
         return validator_refuse(j, RULE_NO_RECIPIENT);
     }
-    /* These checks come first, because a later refusal would reveal a restriction. */
+    /* Check this first: check_conversations() would reveal that a guardian is restricted. */
     if (messages_is_of_staff((uint32_t)role) ? sent->about != 0 && !may_write_about(j, sent->about)
                                              : has_conversations && sent->n_guardians > 0) {
         return validator_refuse(j, RULE_NO_RECIPIENT);
@@ -666,7 +667,7 @@ static bool check_author(struct validation *j, const struct question *q, uint64_
 static bool rule_choice_made(struct validation *j)
 {
     const Zhurnal__V1__ChoiceMade *e = j->event->choice_made;
-    /* The places of a question are stored only at the end of its entry. */
+    /* No answer in the question's own entry: its choices' limits are stored only at the end. */
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT) || j->named->index == j->index) {
         return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }

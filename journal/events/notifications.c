@@ -67,7 +67,7 @@ static bool rule_subscription_set(struct validation *j)
         check_topics(j, set);
 }
 
-/* A new subscription continues where the last digest of the previous subscription ended. */
+/* Returns the index at which the first daily digest starts: where the old subscription's ended. */
 static uint64_t first_digest_start(struct derivation *d, const struct fact *before)
 {
     if (before == NULL || before->subscription.digest_hour == 0) {
@@ -262,8 +262,7 @@ static bool check_progress(struct validation *j, uint64_t taken, uint64_t from, 
     if (from != taken) {
         return validator_refuse(j, RULE_TAKEN_OVER);
     }
-    /* Future entries have no notifications yet. If a sender claimed them, nobody would send
-     * them. */
+    /* A sender may not claim future entries: nobody would ever send their notifications. */
     return known_value(j, through < j->index && through > from);
 }
 
@@ -694,8 +693,8 @@ static bool rule_printout_issued(struct validation *j)
     return known_days(j, issued->from_day, issued->to_day) && check_printed(j);
 }
 
-/* A requested diary stores a fact, which fulfils a single request, or one week of a weekly request.
- * A page for the founder stores one too, so that the head is not asked again. */
+/* Printing a diary that a family has requested stores a fact, so that the request (or this week of
+ * it) counts as done. So does the page for the founder, so that the head is not asked again. */
 static void derive_printout_issued(struct derivation *d)
 {
     const Zhurnal__V1__PrintoutIssued *e = d->event->printout_issued;
@@ -716,7 +715,7 @@ static void derive_printout_issued(struct derivation *d)
     derive_add(d);
 }
 
-/* The fact replaces a single request. A weekly request stays in force. */
+/* A printed diary replaces a one-time request for it. A weekly request stays in force. */
 static void rows_of_printout(struct fact_rows *rows, const struct fact *fact)
 {
     if (fact->printout.pupil == 0) {

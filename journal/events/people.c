@@ -47,7 +47,7 @@ static struct event_scope scope_of_person(const struct fact *fact)
     return (struct event_scope){.person = fact->person.person};
 }
 
-/* A person who had an assignment may have written to the journal, even if it was voided since. */
+/* Whether the person ever had a role or a class. Even if it was voided, he may have written. */
 static bool was_somebody(struct validation *j, const struct fact *registered)
 {
     uint64_t person = registered->person.person;
@@ -140,7 +140,7 @@ static bool check_granter(struct validation *j, uint32_t role)
     }
 }
 
-/* The person need not be registered yet, because somebody must have the right to register first. */
+/* The person need not be registered yet: somebody must get the right to register people first. */
 static bool rule_role_granted(struct validation *j)
 {
     const Zhurnal__V1__RoleGranted *granted = j->event->role_granted;

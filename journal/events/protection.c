@@ -69,7 +69,7 @@ static bool check_nonce(struct validation *j, const Zhurnal__V1__CardIssued *iss
     return true;
 }
 
-/* The head need not be registered yet, because a new school starts with this card. */
+/* A person may issue his own card before he is registered, as a new school's head must. */
 static bool rule_card_issued(struct validation *j)
 {
     const Zhurnal__V1__CardIssued *issued = j->event->card_issued;

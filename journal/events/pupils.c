@@ -106,7 +106,7 @@ static bool check_in_class(struct validation *j, uint64_t pupil, uint64_t class_
         return false;
     }
     if (j->replaced != NULL) {
-        return true; /* The class was checked when the move was first recorded, and ids stay. */
+        return true; /* A correction keeps the class, which was checked for the original event. */
     }
     const struct fact *enrolled = people_enrolment(j->facts, pupil, j->event->day);
     return (enrolled != NULL && enrolled->move.to == class_id) ||

@@ -7,10 +7,10 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* The most moves of both persons of a merge together. More would make joining them slow. */
+/* To merge two persons, they may have this many class moves together. More would be slow. */
 enum { MOVES_MAX = 300 };
 
-/* Level 1 granted roles to pupils and guardians too. */
+/* Whether the fact gives a staff role. At level 1 RoleGranted also made pupils and guardians. */
 static bool is_wide_role(const struct fact *fact)
 {
     return event_table_tie(fact) == PERSONS_ROLE &&
@@ -19,8 +19,8 @@ static bool is_wide_role(const struct fact *fact)
                 fact->role.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN));
 }
 
-/* The journal must keep showing who wrote what. So an id can be removed or dropped only if its
- * assignments are voided, and it has written nothing on their pages. */
+/* The journal must keep showing who wrote what. So a person can be removed, or merged into another,
+ * only if his assignments are voided, and he has written nothing on their pages. */
 static bool check_no_assignments(struct validation *j, uint64_t person)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
@@ -37,7 +37,6 @@ static bool check_no_assignments(struct validation *j, uint64_t person)
 
 /* ---- removal ---- */
 
-/* A facts_each_cb that stops at the first fact. */
 static bool stop(void *arg, const struct fact *fact)
 {
     (void)arg;
@@ -63,7 +62,7 @@ static bool has_records(struct facts *facts, uint64_t person)
         !records_of_lessons(facts, person, stop, NULL);
 }
 
-/* The searches for a person's records do not see the earlier events of this entry. */
+/* Refuses if this entry has marks or the like before this event: a search would not see them. */
 static bool check_no_records_before(struct validation *j)
 {
     for (size_t i = 0; i + 1 < j->number; i++) {
@@ -154,8 +153,8 @@ static bool refuse_locked(void *arg, const struct fact *opened, const struct fac
     return validator_refuse_about(arg, RULE_PAGE_LOCKED, opened->page.page);
 }
 
-/* The first levels let a person have the id of a class. A merge would take its pages and
- * messages. */
+/* Refuses a person who has the same id as a class or a group, which the first feature levels
+ * allowed. A merge would move that class's pages and messages to the other person. */
 static bool check_own_id(struct validation *j, uint64_t person)
 {
     return j->level < LEVEL_OF_SECOND_YEAR || !known_as_class_or_group(j, person) ||

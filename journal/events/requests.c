@@ -49,7 +49,7 @@ static bool check_guardian(struct validation *j, const Zhurnal__V1__DataRequeste
         validator_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
 }
 
-/* A person who was removed is still in the log, so the head may name one. */
+/* The head may record a request about a removed person too, as the log still has his data. */
 static bool check_written_request(struct validation *j, const Zhurnal__V1__DataRequested *asked)
 {
     if (facts_with_history(j->facts, ROW_PERSON, asked->person, 0).count == 0) {
@@ -66,7 +66,7 @@ static bool check_written_request(struct validation *j, const Zhurnal__V1__DataR
         validator_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
 }
 
-/* Refuses a repeat of an open request, so that nobody can fill the head's list, or the row. */
+/* Refuses a repeat of an open request, so that nobody can flood the head's list or its storage. */
 static bool check_not_open(struct validation *j, uint64_t requester)
 {
     const Zhurnal__V1__DataRequested *asked = j->event->data_requested;
@@ -98,7 +98,7 @@ static bool rule_data_requested(struct validation *j)
         : check_written_request(j, asked) && check_not_open(j, asked->requester);
 }
 
-/* The time limit of a guardian's own request must not depend on the clock of his device. */
+/* A guardian's own request is dated by the node's clock, since its time limit counts from then. */
 static void derive_data_requested(struct derivation *d)
 {
     const Zhurnal__V1__DataRequested *e = d->event->data_requested;

@@ -77,8 +77,8 @@ static bool is_day_near(struct validation *j)
     return change_day_is_near(j->event->day, j->today) || validator_refuse(j, RULE_DAY_MISSING);
 }
 
-/* Computing a time limit reads all changes of zone near it, so they must be few. Those that level 1
- * has voided count too. */
+/* Limits the changes of time zone in one day, because computing a time limit reads all that are
+ * near it. Changes that were voided at level 1 count too. */
 static bool has_room_for_offset(struct validation *j, int64_t from_ms)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_SCHOOL, 0, 0);
@@ -224,8 +224,8 @@ const struct event_row event_policy_adopted = {
     .may_void = may_void_policy,
 };
 
-/* The first day of this journal never moves past a lesson that a teacher has recorded. Otherwise
- * the office could import records for days that are kept here. */
+/* The day from which the school uses this journal cannot move past a lesson that a teacher has
+ * recorded. Otherwise the office could import old records for days that are already kept here. */
 static bool rule_journal_started(struct validation *j)
 {
     uint32_t before = imports_kept_from(j->facts);
@@ -363,7 +363,7 @@ static bool check_other_periods(struct validation *j, const Zhurnal__V1__PeriodD
     return true;
 }
 
-/* The printout of a quarter shows the signature of its year too. */
+/* Whether the period is within the signed one: a quarter's printout shows its year's signature. */
 static bool is_part_of(struct validation *j, const struct fact *period, uint64_t signed_period)
 {
     const struct fact *whole =
@@ -381,7 +381,7 @@ static bool is_signed_off(struct validation *j, const struct fact *period)
         locks_find_closing(j->facts, period->period.year) != NULL) {
         return true;
     }
-    /* Voided pages are read too, because each row that is read counts against the entry's limit. */
+    /* Keep reading voided pages too: the rows read count against a limit that decides verdicts. */
     FOR_EACH_FACT_WITH_HISTORY (
         page, facts_with_history(j->facts, ROW_NAMED_BY, period->period.year, 0)) {
         if (page->kind != KIND(PAGE_OPENED)) {

@@ -15,7 +15,7 @@ static struct event_scope scope_of_session(const struct fact *fact)
 
 /* ---- the beginning ---- */
 
-/* The card's codes that a restore skips do not count here, as no verdict depends on the epoch. */
+/* Checks that the card has a code left. Codes skipped after a restore must not affect a verdict. */
 static bool check_draw(struct validation *j, uint64_t person)
 {
     const struct fact *issued = cards_in_force(j->facts, person, j->today).issued;
@@ -153,7 +153,7 @@ const struct event_row event_session_ended = {
 
 /* ---- disowned entries («Это не я») ---- */
 
-/* The limit keeps one stolen account from filling the row of the whole school. */
+/* A daily limit keeps one stolen account from filling the row that the whole school shares. */
 static bool rule_entries_disowned(struct validation *j)
 {
     const Zhurnal__V1__EntriesDisowned *disowned = j->event->entries_disowned;

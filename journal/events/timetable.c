@@ -68,8 +68,8 @@ static bool check_coming(struct validation *j, uint64_t page, uint32_t slot)
     return j->event->day >= j->today || validator_refuse(j, RULE_IN_PAST);
 }
 
-/* This bell of the day must have neither the held lesson nor another change yet. From level 12 on
- * only the last change counts, because a lesson may have been moved here since. */
+/* Checks that this slot of the day has no held, cancelled or moved lesson yet. From level 12 on
+ * only the slot's last change counts, because a lesson may have been moved here since. */
 static bool check_planned(struct validation *j, uint64_t page, uint32_t slot)
 {
     if (!check_coming(j, page, slot)) {
@@ -208,7 +208,7 @@ static void derive_lesson_room_set(struct derivation *d)
     derive_add(d);
 }
 
-/* The room of a past day cannot be voided, because it may have been printed. */
+/* A change of room on a past day cannot be voided, because it may have been printed. */
 static bool may_void_room(struct validation *j)
 {
     return j->replaced->day >= j->today || validator_refuse(j, RULE_IN_PAST);

@@ -24,7 +24,7 @@ const struct fact *accounts_of_person(struct facts *facts, uint64_t person)
 const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2])
 {
     const struct fact_list list = facts_with_history(facts, ROW_LOGIN, login[0], login[1]);
-    /* The limit of an entry counts the rows that are read, and so those of removed persons too. */
+    /* Removed persons are read too: the rows read count against a limit that decides verdicts. */
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *fact = &list.at[i - 1];
         const struct fact *newest = accounts_of_person(facts, fact->credential.person);

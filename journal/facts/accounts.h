@@ -17,8 +17,9 @@ void accounts_login(struct bytes hmac, uint64_t login[2]);
 const struct fact *accounts_of_person(struct facts *facts, uint64_t person);
 /* Returns the CredentialSet in force for this login, or NULL if nobody has the login now. */
 const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2]);
-/* Whether this entry was recorded before the person replaced the newest one-time code by a
- * password. The code's own index is not enough: a portal accepts older sessions for a moment. */
+/* Whether entry `index` came before the person replaced his newest one-time code by a password.
+ * Comparing with the code's own index is not enough: a portal accepts older sessions for a
+ * moment. */
 bool accounts_is_before_code(struct facts *facts, uint64_t person, uint64_t index);
 
 /* The person who gives a one-time code, his zhurnal.v1.Role, and the day. */

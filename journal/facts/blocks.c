@@ -4,7 +4,7 @@
 #include "journal/facts/gather.h"
 #include "proto/short_names.h"
 
-/* The second id of a row ROW_BLOCKS says what its first id is. */
+/* In the key of a ROW_BLOCKS row, the second id is one of these. It says what the first id is. */
 enum { OF_PERSON, OF_ENTRY, OF_ALL };
 
 /* Uses the second half of the UUID, which is random. The id of a row must never be 0. */

@@ -36,7 +36,7 @@ const struct fact *blocks_erasure_of(struct facts *facts, const struct fact *blo
 /* Fills fact->block from the event, for this one id. fact->index must be set. */
 void blocks_describe(const Zhurnal__V1__TextsBlocked *event, uint64_t person, struct fact *fact);
 
-/* This is the `stored_in` function of TextsBlocked and of TextsErased. */
+/* Adds the rows in which a TextsBlocked or TextsErased fact is stored (event_row.stored_in). */
 void blocks_rows(struct fact_rows *rows, const struct fact *fact);
 
 #endif

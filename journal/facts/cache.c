@@ -8,7 +8,7 @@
 #include <string.h>
 
 enum {
-    /* With fewer hashes, an evening's entries would drop many parts that they do not change. */
+    /* The number of row hashes. With fewer, unrelated writes would invalidate much of the cache. */
     ROWS = 1 << 18,
     SLOTS = 1 << 16,
     TRIES = 1000,
@@ -28,10 +28,10 @@ struct slot {
 };
 
 struct cache {
-    uint64_t first;                 /* Transactions are counted from here. */
+    uint64_t first; /* The transaction number to which the 32-bit numbers are relative. */
     _Atomic uint32_t changed[ROWS]; /* The newest transaction that wrote a row with this hash. */
     struct slot slots[SLOTS];
-    atomic_size_t held; /* Bytes of all parts. */
+    atomic_size_t held; /* The total size of the cached data, in bytes. */
     atomic_size_t next; /* The next slot to evict when the cache is too large. */
 };
 
@@ -178,7 +178,7 @@ static bool copy_part(struct cache *cache, const struct part *kept, const struct
 bool cache_find(struct cache *cache, const struct cache_key *key, const struct cache_reader *reader,
     struct bytes *part)
 {
-    /* A transaction that failed to begin has number 0. */
+    /* Skip the cache for a transaction that failed to begin: its number is 0. */
     bool can_be = cache != NULL && reader->txn >= cache->first;
     struct slot *slot = can_be ? slot_of(cache, key) : NULL;
     bool found = false;
@@ -189,7 +189,6 @@ bool cache_find(struct cache *cache, const struct cache_key *key, const struct c
     return found;
 }
 
-/* Replaces the slot's part with `part`, which may be NULL. */
 static void replace(struct cache *cache, struct slot *slot, struct part *part)
 {
     struct part *old = part;

@@ -21,9 +21,9 @@
 
 enum {
     CACHE_BYTES = 32 << 20,
-    CACHE_ROWS_MAX = 200, /* A part that is made from more rows is not cached. */
-    /* The size of the last id in a row's key. A search through all rows with the same ids before it
-     * is noted as one row; a part that needs a wider search is not kept. */
+    CACHE_ROWS_MAX = 200, /* A value that is computed from more rows is not cached. */
+    /* The size of the last id in a row's key, in bytes. A search over all keys that differ only in
+     * this id is tracked as one row. A value that needs a wider search is not cached. */
     CACHE_LAST_ID = 8,
 };
 
@@ -37,42 +37,43 @@ void cache_destroy(struct cache *cache);
 /* Notes that the transaction with this number writes the row. */
 void cache_note_change(struct cache *cache, struct bytes key, uint64_t txn);
 
-/* The rows that a cached part depends on. The cache_note_*() functions below accept NULL for
- * `rows`, and then do nothing. */
+/* The rows from which a cached value was computed, as hashes. The cache_note_*() functions below
+ * accept NULL for `rows`, and then do nothing. */
 struct cache_rows {
-    size_t count; /* Above CACHE_ROWS_MAX, the part is not cached. */
+    size_t count; /* The number of rows. Above CACHE_ROWS_MAX, the value is not cached. */
     uint32_t at[CACHE_ROWS_MAX];
 };
 void cache_note_row(struct cache_rows *rows, struct bytes key);
 /* Notes a search through all rows that begin with the key's first prefix_size bytes. */
 void cache_note_search(struct cache_rows *rows, struct bytes from, size_t prefix_size);
-/* Adds the rows of another part, which this part is made from. */
+/* Adds `more` to `rows`, for a cached value that is computed from another one. */
 void cache_note_rows(struct cache_rows *rows, const struct cache_rows *more);
 
 enum cache_kind {
-    CACHE_SHEET = 1,    /* (page, first day, last day): model/diary_cache.h */
+    CACHE_SHEET = 1,    /* (page, first day, last day): its lines for diaries (diary_cache.h). */
     CACHE_ENTRY_ID = 2, /* (index): the id of an entry, for references. */
     CACHE_WORKS = 3,    /* (page): the facts of its corrected works. */
     CACHE_RESULTS = 4,  /* (pupil, periods): means and final marks for a diary. */
     CACHE_CLASS = 5,    /* (class): its grade and name. */
     CACHE_PAGES = 6,    /* (class, group or pupil): the facts of its pages. */
-    CACHE_TALLIES = 7,  /* (page, first day, last day): what its pupils have there. */
-    CACHE_TEXTS = 8,    /* (first position, count): which of these entries have personal parts. */
+    CACHE_TALLIES = 7,  /* (page, first day, last day): each pupil's totals, from tally_page(). */
+    CACHE_TEXTS = 8,    /* (tree position, count): which entries there have personal texts. */
 };
 /* The comments of enum cache_kind list the ids in parentheses. An unused id is 0. */
 struct cache_key {
     uint64_t kind, school, id, from, to;
 };
 
-/* The reader for whom a part is looked up. */
+/* The caller of cache_find(). */
 struct cache_reader {
-    struct arena *arena;     /* Takes a copy of the part. */
-    struct cache_rows *rows; /* Of the part that the reader is making, or NULL. */
-    uint64_t txn;            /* The number of its transaction. */
+    struct arena *arena; /* The cached value is copied into this arena. */
+    /* If the reader is computing a value to cache, this collects its source rows. Else NULL. */
+    struct cache_rows *rows;
+    uint64_t txn; /* The number of the reader's transaction. */
 };
 bool cache_find(struct cache *cache, const struct cache_key *key, const struct cache_reader *reader,
     struct bytes *part);
-/* Caches a part. `txn` is the transaction in which the part was made from these rows. */
+/* Caches the value `part`, which was computed from `rows` in the transaction `txn`. */
 void cache_put(struct cache *cache, const struct cache_key *key, uint64_t txn,
     const struct cache_rows *rows, struct bytes part);
 

@@ -31,7 +31,7 @@ static void before_use(struct txn *txn, struct checked_table table, struct bytes
     }
 }
 
-/* Subtracts the row from its sum as it is stored, even if it is stale. */
+/* Subtracts the old row from the table's sum (sums.h), exactly as stored, even if it is stale. */
 static void before_change(struct txn *txn, struct checked_table table, struct bytes key)
 {
     struct cursor cursor;
@@ -89,7 +89,7 @@ void checked_fail(struct txn *txn, struct checked_table table)
     }
 }
 
-/* LMDB may crash in a page that nobody has scanned. That counts as damage, as it does in a scan. */
+/* LMDB may crash in a page that was not verified yet. Such a crash is then treated as damage. */
 const char *checked_glance_begin(struct txn *txn)
 {
     assert(!txn->writes && !txn->glances);

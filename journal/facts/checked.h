@@ -23,10 +23,10 @@ struct sums;
 
 struct checked_table {
     struct env_table table;
-    struct sums *sums; /* NULL: the table has no sums. */
+    struct sums *sums; /* The sums of checksums that reveal a stale or lost row. May be NULL. */
     atomic_bool *damaged;
     struct cache *cache;     /* Is notified of each write; NULL: none. */
-    struct cache_rows *rows; /* Collects the rows that are read through this copy. May be NULL. */
+    struct cache_rows *rows; /* Collects the rows that are read, for the cache. May be NULL. */
 };
 
 /* Opens the table as env_table() does. */
@@ -46,13 +46,13 @@ void checked_seal(
 bool checked_get(
     struct txn *txn, struct checked_table table, struct bytes key, struct bytes *value);
 
-/* Returns a number made from the checksum that follows the value. A read must have given it. */
+/* Returns the checksum stored after `value`, as a number. `value` must point into a stored row. */
 uint32_t checked_checksum(struct bytes value);
 
 /* Use these two around a search that needs a row or two of every school. Between them txn does not
- * wait for the first scan of a part (sums.h), because that would scan all history. Rows are
- * verified as usual, but one may be stale or missing until the scan finds that. So no verdict and
- * no right may depend on them. Pass the result of the first call to the second. */
+ * wait until a school's rows are scanned (sums.h), as that would scan all history. Checksums are
+ * verified, but a row may be stale or missing unnoticed. So no verdict and no right may depend on
+ * such reads. Pass the result of the first call to the second. */
 const char *checked_glance_begin(struct txn *txn);
 void checked_glance_end(struct txn *txn, const char *begun);
 
@@ -65,7 +65,7 @@ struct checked_walk {
     struct checked_table table;
     struct cursor cursor;
     struct bytes prefix;
-    bool is_ahead; /* The cursor is at the next row already, which is this one: */
+    bool is_ahead; /* The cursor is already at the next row, which is in `key` and `row`. */
     struct bytes key, row;
 };
 void checked_walk_open(struct checked_walk *walk, struct txn *txn, struct checked_table table,

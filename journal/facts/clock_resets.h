@@ -16,7 +16,7 @@ void clock_resets_add(struct txn *txn, struct checked_table table, uint64_t inde
 int64_t clock_resets_cap(struct facts *facts, uint64_t index, int64_t ms);
 /* Returns clock_resets_cap() of the time at which the fact was recorded. */
 int64_t clock_resets_time_of(struct facts *facts, const struct fact *fact);
-/* Returns a day that the fact names, moved back by as many whole days as the fact's time was. */
+/* Moves a day of the fact back by as many whole days as a ClockReset has moved its time back. */
 uint32_t clock_resets_day_of(struct facts *facts, const struct fact *fact, uint32_t day);
 
 #endif

@@ -47,11 +47,12 @@ enum pupil_tie conversations_tie(
 
 /* ---- a message that names no child ---- */
 
-/* A voided link was a mistake. Unless it was in force when the message was written, it counts only
- * if the guardian has no other link. */
+/* A voided link between a guardian and a child was a mistake. It ranks after all other links,
+ * unless it was in force when the message was written. */
 enum { TIE_OF_MISTAKE = TIE_NONE + 1, TIE_OF_NO_CHILD };
 
-/* A class teacher is no closer than a subject teacher here: both know when the child leaves. */
+/* Ranks how close the teacher is to the pupil; lower is closer. A class teacher ranks as a subject
+ * teacher does, because both know when the child leaves. */
 static unsigned closeness(
     struct facts *facts, const struct conversation *c, uint64_t pupil, uint32_t day)
 {
@@ -66,7 +67,7 @@ static unsigned closeness(
     return tie == TIE_CLASS ? TIE_PAGE : tie;
 }
 
-/* Index 0 means: as the links are known now. */
+/* Returns the state of the guardian's link as known at log index `index`, or now if that is 0. */
 static enum link_state state_at(
     struct facts *facts, const struct conversation *c, uint64_t pupil, uint32_t day, uint64_t index)
 {

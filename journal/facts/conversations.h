@@ -19,7 +19,7 @@ struct conversation {
 /* `fact` is an addressee's. False: neither the addressee nor the author acts as a guardian. */
 bool conversations_of(struct facts *facts, const struct fact *fact, struct conversation *found);
 
-/* Nobody can answer a message of a closed conversation. */
+/* Whether the guardian's link to the child is closed. Then nobody can answer the message. */
 bool conversations_is_closed(struct facts *facts, const struct conversation *c, uint32_t today);
 /* Whether the conversation is closed, and this message is not the head's letter about a request. */
 bool conversations_blocks_message(
@@ -30,7 +30,7 @@ bool conversations_blocked_message(struct facts *facts, const struct conversatio
  * child, and the request was open or had just got its answer. */
 bool conversations_is_about_request(struct facts *facts, const struct conversation *c);
 
-/* Whether the named child is among those that the message could be about if it named none. */
+/* Whether the child c->about is among the guardian's children who are closest to the teacher. */
 bool conversations_fits_teacher(struct facts *facts, const struct conversation *c, uint32_t today);
 
 /* Returns the state that the guardian's link had when the message was recorded. */

@@ -67,8 +67,8 @@ void days_open(
     facts_walk_days(&days->walk, facts, page);
 }
 
-/* Reads the page's next row. If the search finds another page's row, it continues in the same ten
- * days as that row, or in the next ten days if that row comes after this page. */
+/* Reads the page's next row. Rows are sorted by span of ten days, then by page. If the search lands
+ * on another page, it is repeated in that span, or in the next one if it has passed our page. */
 static bool read_next_row(struct days *days)
 {
     while (days->next_row <= fact_ten_days(days->last)) {
@@ -179,7 +179,7 @@ struct giving {
     void *arg;
 };
 
-/* A lesson that was voided may have been held again on another day or page. */
+/* Passes on only marks and absences of this page and day: a voided lesson's id may be reused. */
 static bool give(void *arg, const struct fact *fact)
 {
     const struct giving *g = arg;

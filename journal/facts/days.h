@@ -28,8 +28,8 @@ void days_open(
 bool days_next(struct days *days, uint32_t *day, struct fact_list *list);
 void days_close(struct days *days);
 
-/* Returns the SchoolYearOpened in force at facts->as_of, or NULL. Level 1 could open a year twice:
- * then verdicts use the first one. */
+/* Returns the SchoolYearOpened in force at facts->as_of, or NULL. Feature level 1 allowed opening a
+ * year twice. Verdicts then use the first of the two events. */
 const struct fact *days_find_year(struct facts *facts, uint64_t year);
 
 /* Finds the days on which pages of this school year may have lessons: all calendar years that it
