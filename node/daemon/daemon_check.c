@@ -34,7 +34,7 @@ static bool check_data(
     }
     int status = directory_join(path, config->data, "state");
     status = status == STATUS_OK ? state_identify(path, own) : status;
-    if (status != STATUS_OK) { /* A member of a cluster can get its data back from the others. */
+    if (status != STATUS_OK) { /* Only a warning: other members can give the data back. */
         config_warn(file, line, "cannot read %s/state: %s. The next start says what to do",
             config->data, status_text(status));
     }

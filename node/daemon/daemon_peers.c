@@ -97,9 +97,9 @@ static void on_removed(void *arg)
     }
 }
 
-/* An emptied data directory has lost what this node had confirmed. If most nodes were emptied and
- * set up again, they could elect a leader and begin a new journal, although another node still has
- * the old one. Once this journal has a school too, the other node may be the wrong one. */
+/* Member `node` knows another data directory of this node, so this node has lost data. It stops: if
+ * most nodes were emptied, they could elect a leader and begin a second journal. But once this
+ * node's journal has a school too, `node` may be the wrong one, and this node keeps running. */
 static void on_replaced(void *arg, uint64_t node)
 {
     struct daemon *d = arg;
@@ -115,7 +115,7 @@ static void on_replaced(void *arg, uint64_t node)
     }
 }
 
-/* A node does not know a new leader that became a member while this node was off. */
+/* The unknown caller may be a leader that joined while this node was off, so ask the members. */
 static void on_stranger(void *arg, uint64_t node)
 {
     struct daemon *d = arg;
@@ -262,7 +262,7 @@ static bool is_told(const struct daemon *d, const struct peers_member *members, 
     return true;
 }
 
-/* Updates the file `members`, but only if the log is complete. Otherwise the file knows more. */
+/* Updates the file `members`, unless the log has lost data: the file then knows more than it. */
 static void note_members(struct daemon *d)
 {
     const Zhurnal__Peer__V1__Membership *membership;

@@ -46,7 +46,7 @@ enum {
 struct daemon_member {
     uint64_t node;
     char address[DAEMON_ADDRESS_SIZE];
-    bool resyncs; /* It has lost data, and this was logged. */
+    bool resyncs; /* The member has lost data, and this node has logged that. */
 };
 
 /* The state that was last logged, so that only changes are logged. */
@@ -63,8 +63,8 @@ struct daemon_logged {
 
 struct daemon_certificates {
     struct tls_context *server, *client;
-    struct settings_choice choice; /* The files, or renewals from the signed settings. */
-    uint64_t poll_ms;              /* When to check their expiry again. */
+    struct settings_choice choice; /* The PEM texts in use: from the files, or renewed ones. */
+    uint64_t poll_ms;              /* When to check again whether the certificates expire soon. */
 };
 
 enum daemon_stage {
@@ -86,7 +86,7 @@ struct daemon {
     struct health_service *health;
     struct peers *peers;
     struct writer *writer;
-    struct applier *applier, *patient_applier; /* Only one of them works at a time. */
+    struct applier *applier, *patient_applier; /* Normal and low priority; one works at a time. */
     struct group *group;
     struct pool pool;
     struct service service;
@@ -94,7 +94,7 @@ struct daemon {
     struct patrol patrol;
     struct crash_check crash_check;
     size_t signed_settings_followed; /* The version of the signed settings last applied. */
-    bool has_read_epochs; /* The lineage of the signed settings has all earlier epochs. */
+    bool has_read_epochs; /* The signed settings were told all earlier epochs of the cluster. */
     uint64_t settings_poll_ms;
     bool is_read_only;
     bool has_crashed; /* The node crashed while it applied an entry, before this start. */
@@ -109,7 +109,7 @@ struct daemon {
     struct erasure_progress erasure_progress;
     struct copied_log copied_log;
     uv_signal_t terminate, interrupt, hangup;
-    bool gave_early; /* The applier got entries in this turn, and must still be woken. */
+    bool gave_early; /* The applier got uncommitted entries in this turn, and must be woken. */
     bool woken;
     struct known_members known;
     uint64_t asked_anew_ms; /* When members were last asked who belongs to the cluster. */
@@ -161,11 +161,11 @@ void daemon_follow_signed_settings(struct daemon *daemon, uint64_t now_ms);
 /* Copies the cluster's settings into the configuration, unless its file sets them. Before the group
  * is created it takes all of them, and later only those that need no restart. */
 void daemon_follow_settings(struct daemon *daemon);
-/* The same for a new node without data. It uses the signed settings received in pairing. */
+/* daemon_follow_settings() for a new node without data: uses the items received in pairing. */
 void daemon_preview_settings(struct daemon *daemon);
 /* Logs each `refuse` of the configuration that matches no known certificate. */
 void daemon_warn_of_refusals(const struct daemon *daemon);
-/* For SIGHUP: reads refuse and recipient, and the signed settings beside the CA's certificate. */
+/* For SIGHUP: rereads the keys `refuse` and `recipient`, and the CA's file of signed settings. */
 void daemon_reload(struct daemon *daemon);
 
 /* daemon_world.c */
@@ -185,7 +185,6 @@ void daemon_fatal(void *arg, int status, const char *why) __attribute__((noretur
 /* daemon_turn.c */
 void daemon_on_turn(uv_prepare_t *prepare);
 void daemon_on_timer(uv_timer_t *timer);
-/* Notes how long a flush took, for Status, and logs it if it was slow. */
 void daemon_note_flush(struct daemon *daemon, uint64_t took_ms);
 
 /* daemon_peers.c */

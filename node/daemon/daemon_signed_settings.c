@@ -76,9 +76,10 @@ static bool read_epochs(struct daemon *d, struct arena *arena, Zhurnal__V1__Line
     return is_read;
 }
 
-/* Parts of the lineage that the node cannot determine now stay as in its file. The members of an
- * earlier epoch, which a new node meets in the log, must not count: their machines may be stolen.
- * Members are compared each time, because a new leader may put others at the same index. */
+/* Tells the signed settings the "lineage": the cluster's epochs and members. Parts that the node
+ * cannot determine now stay as in its file. The members of an earlier epoch, which a new node meets
+ * in the log, must not count: their machines may be stolen. Members are compared each time, because
+ * a new leader may put others at the same index. */
 static void follow_lineage(struct daemon *d)
 {
     const Zhurnal__V1__Lineage *known = signed_settings_lineage(d->settings_store.settings);

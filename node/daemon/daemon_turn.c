@@ -14,7 +14,8 @@
 enum {
     ROUNDS_MAX = 16,
     REBUILD_LOGGED = 2000, /* A rebuild of fewer entries is not logged. */
-    /* The agreed time may be off now, and may have been off when an entry was recorded. */
+    /* Added to the data's estimated age: the agreed time may be wrong now, and may have been wrong
+     * when an entry was recorded. */
     AGE_MARGIN_MS = 3 * CLOCK_TOLERANCE_MS,
 };
 
@@ -151,7 +152,8 @@ static void log_clock(struct daemon *d, const struct group_status *status)
     }
 }
 
-/* The node keeps running: docs/internals/consensus.md, "Two clusters after a recovery". */
+/* Only logs that the cluster has a newer epoch. The node keeps running: see "Two clusters after a
+ * recovery" in docs/internals/consensus.md. */
 static void log_epoch(struct daemon *d)
 {
     uint64_t newer = d->peers != NULL ? peers_newer_epoch(d->peers) : 0;
@@ -241,8 +243,9 @@ static int64_t next_entry_ms(struct daemon *d, const struct journal_progress *ap
     return ms;
 }
 
-/* Estimates the data's age: a leader confirms only indexes that this node cannot reach. Missing
- * entries were acknowledged after the crashing one was recorded, which was before this start. */
+/* Estimates the data's age on a node that is paused at an entry that crashes it. A leader confirms
+ * only indexes that this node cannot reach. The missing entries were acknowledged after the
+ * crashing one was recorded, which was before this start. */
 static void follow_age(struct daemon *d, const struct group_status *status)
 {
     struct driver *driver = group_driver(d->group);
@@ -284,9 +287,9 @@ static bool is_voter(const struct daemon *d)
     return false;
 }
 
-/* A voter that catches up has old data, as any node may. A new node has never had all data, so it
- * answers no reads until it has all that it knows to be committed. After a restart it may hear of
- * no snapshot, but it still knows the membership with which it joined. */
+/* Makes a new node answer no reads until it has all entries known to be committed: it has never had
+ * all data. A voter that catches up only has old data, as any node may. After a restart install_to
+ * may be 0, but the node still knows the membership with which it joined. */
 static void follow_first_copy(struct daemon *d, uint64_t install_to)
 {
     uint64_t committed = install_to > d->known.index ? install_to : d->known.index;
@@ -365,7 +368,7 @@ static void follow_crash(struct daemon *d, uint64_t now_ms)
     }
 }
 
-/* Runs in the turn and not on the timer, which is always postponed while messages arrive. */
+/* Runs in each turn of the loop, because the timer is always postponed while messages arrive. */
 static void poll_disk(struct daemon *d)
 {
     uint64_t now_ms = daemon_hooks.now_ms(d);

@@ -32,9 +32,9 @@ void daemon_fatal(void *arg, int status, const char *why)
     _exit(DAEMON_FATAL);
 }
 
-/* The views may have been damaged by a fault of the memory. If this process has computed them from
- * the first entry on, computing them again does not help. The logs themselves may differ: this
- * comparison can come before the first message of a leader shows that. */
+/* A fault of the memory may have damaged the views, so they are rebuilt. If this process has itself
+ * computed them from the first entry on, that does not help, and the node stays stopped. The logs
+ * may then differ: this comparison can come before a leader's first message shows that. */
 void daemon_differs(struct daemon *d, uint64_t index)
 {
     if (d->store.applied == 0) {
@@ -91,7 +91,7 @@ static int64_t on_wall_clock(void *arg)
 
 static uint64_t on_boot(void *arg)
 {
-    /* After a crash the data may be older than the boot, so stamps get an offset to cover that. */
+    /* After a crash the data may be older than the boot. The offset keeps its time above 0. */
     const uint64_t decades_us = 1ULL << 50;
     const struct daemon *d = arg;
     return steady_clock_boot_us() + (d->has_crashed ? decades_us : 0);
@@ -279,7 +279,7 @@ static void on_settle(void *arg, bool committed)
     applier_settle(d->applier, committed);
 }
 
-/* A node that stops flushes its views when it closes them. */
+/* A node that is stopping begins no flush here, because closing the views flushes them. */
 static void on_flush_views(void *arg, bool flushes)
 {
     struct daemon *d = arg;

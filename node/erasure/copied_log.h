@@ -1,5 +1,6 @@
-/* Finds the scrubbed index of a log that a new node has copied from the others. Its files have
- * never held anything but these records, so reading them proves as much as a scrub.
+/* Finds the scrubbed index (how far erased texts are gone) of a log that a new node has copied from
+ * the others. The log's files have never held anything but the copied records, so it is enough to
+ * read them.
  *
  * Threads: the loop's. The log is read on the pool, a piece at a time. */
 #ifndef NODE_ERASURE_COPIED_LOG_H
@@ -10,7 +11,7 @@
 
 /* Set is_pending at first if the node is new, and the rest to zeros. */
 struct copied_log {
-    struct pool_job job; /* Private, like all fields but the next. */
+    struct pool_job job; /* Private, like all fields except is_pending. */
     bool is_pending;     /* The scrubbed index of the log is not known yet. */
     bool reads;
     const struct log *log;

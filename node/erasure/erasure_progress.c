@@ -95,7 +95,7 @@ int64_t erasure_progress_chain_goes_ms(int64_t clean_ms, int64_t now_ms)
     return (clean_ms != 0 ? clean_ms : now_ms) + BACKUP_AFTER_SCRUB_MS;
 }
 
-/* A backup that is not listed has a higher scrubbed index, and counts as newer. */
+/* When this backup will be deleted. Unlisted ones, with a higher scrubbed index, count as newer. */
 static int64_t goes_ms(const struct erasure_progress *progress, const struct kept_copy *copy)
 {
     const struct kept_copies *copies = &progress->shown.copies;
@@ -185,7 +185,7 @@ void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log
             progress->findings = *service->backup_findings;
             progress->backups_erasure = 0;
         }
-        /* Unknown indexes are ignored, or `check` would warn of old erasures after each start. */
+        /* Unknown indexes are left out, or `zhurnalctl check` would warn after each start. */
         progress->own_index = min_u64(waits_for_log ? UINT64_MAX : out->log_index,
             service->file_counts.compared ? out->files_index : UINT64_MAX);
         progress->job = (struct pool_job){.run = run,

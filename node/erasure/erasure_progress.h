@@ -15,10 +15,9 @@
 enum {
     ERASURE_PROGRESS_EVERY_MS = 10000,
     ERASURE_PROGRESS_SOON_MS =
-        1000, /* While entries come, or an erasure is open: somebody may be waiting. */
+        1000, /* The pause between searches while entries come, or an erasure is unfinished. */
 };
 
-/* What one search has found. */
 struct erasure_progress_found {
     struct kept_copies copies;
     uint64_t act_index;
@@ -29,7 +28,7 @@ struct erasure_progress_found {
 struct erasure_progress {
     struct service *service;
     Zhurnal__V1__ErasureStatus status;
-    struct backup_findings findings; /* A copy for the pool's thread. */
+    struct backup_findings findings; /* The service's backup_findings, copied for the pool. */
     struct pool_job job;
     bool running, has_searched;
     uint64_t searched_ms, searched_applied;
@@ -38,7 +37,7 @@ struct erasure_progress {
     /* The pool's thread owns these while the job runs. */
     struct erasure_progress_found found;
     uint64_t own_index;            /* The lesser scrubbed index of the log and the files. */
-    struct kept_copies in_backups; /* Valid while the next two fields are unchanged. */
+    struct kept_copies in_backups; /* Cached while the next two fields are unchanged. */
     uint32_t fingerprint;
     uint64_t backups_erasure;
 };
@@ -53,7 +52,8 @@ void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log
  * 1970 UTC. newest_ms is the time of the newest backup. Pure. */
 int64_t erasure_progress_backup_goes_ms(
     const struct config_backup *config, int64_t newest_ms, unsigned newer);
-/* When an old chain is deleted at the latest. clean_ms: the first clean backup's time, or 0. */
+/* Returns the latest time at which a backup chain with erased texts is deleted. clean_ms is the
+ * time of the first backup without those texts, or 0. */
 int64_t erasure_progress_chain_goes_ms(int64_t clean_ms, int64_t now_ms);
 
 #endif

@@ -92,9 +92,9 @@ enum { IN_USE_COUNT = sizeof IN_USE / sizeof *IN_USE };
 
 struct walk {
     const struct kept_search *search;
-    struct kept_copies *copies; /* NULL: only the fingerprint is wanted. */
+    struct kept_copies *copies; /* Gets the copies found. NULL: compute only `fingerprint`. */
     uint32_t fingerprint;
-    struct stat other; /* The directory that the other walk searches. */
+    struct stat other; /* A directory to skip, because a separate walk searches it. */
     struct stat in_use[IN_USE_COUNT];
     /* Called for each file, and each directory below the root. False: skip that directory. */
     bool (*visit)(struct walk *walk, const FTSENT *entry);
@@ -258,7 +258,6 @@ static bool goes_by_itself(
             found->reason == ZHURNAL__V1__LEFT_REASON__LEFT_REASON_DAMAGED;
 }
 
-/* Whether the full backup of this increment lies beside it. */
 static bool has_full(const FTSENT *entry, const struct backup_head *head)
 {
     char name[BACKUP_NAME_SIZE];
@@ -270,7 +269,7 @@ static bool has_full(const FTSENT *entry, const struct backup_head *head)
         stat(path, &st) == 0 && st.st_size > 0;
 }
 
-/* The epoch is not enough to decide: an old copy of a node continues in the same epoch. */
+/* Whether a backup is of this log. Its epoch is not enough: an old copy of a node has it too. */
 static bool is_of_this_log(const struct kept_search *search, const struct backup_head *head)
 {
     const struct backup_finding *found = finding_of(search, "", head);
@@ -324,7 +323,6 @@ static void add_aside(struct walk *walk, const FTSENT *entry)
     add(walk, &copy);
 }
 
-/* Whether the entry is the folder `log` itself, or lies below it. */
 static bool is_in_log(const FTSENT *entry)
 {
     while (entry->fts_level > 1) {

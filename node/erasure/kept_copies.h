@@ -20,14 +20,14 @@ struct kept_copy {
     Zhurnal__V1__CopyKind kind;
     uint64_t scrubbed;
     int64_t made_ms;   /* From the file's name. Only for a complete backup of this node. */
-    bool is_increment; /* Also set only for a complete backup of this node. */
-    bool has_full;     /* If so, it is not listed: the full backup represents its chain. */
+    bool is_increment; /* An incremental backup. Set only for a complete backup of this node. */
+    bool has_full;     /* The increment's full backup is there too, and is listed in its place. */
     char failure[KEPT_FAILURE_SIZE]; /* Why a directory cannot be read. */
 };
 
 struct kept_copies {
-    /* The least scrubbed indexes of the node's own backups and of all else. UINT64_MAX: there is
-     * none. */
+    /* The lowest scrubbed index (see the top of this file) among the node's own backups, and the
+     * lowest among all other copies. UINT64_MAX: there is no such copy. */
     uint64_t own_scrubbed, other_scrubbed;
     /* The copies whose scrubbed index is below act_index. If not all fit, the least scrubbed
      * indexes are listed. */
@@ -35,7 +35,7 @@ struct kept_copies {
     unsigned count, more;
     /* The number of this node's complete full backups, with any scrubbed index. */
     unsigned own_count;
-    /* The times of its newest backup, and of its first one without the erased texts. 0: none. */
+    /* The times of this node's newest backup, and its first without the erased texts. 0: none. */
     int64_t own_newest_ms, own_clean_ms;
 };
 

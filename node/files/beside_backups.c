@@ -15,7 +15,7 @@
 
 enum {
     STEP_FILES = 256,
-    /* About this many bytes of older copies are verified per backup, each time another part. */
+    /* After each backup, about this many bytes of older copies are verified, in rotation. */
     REREAD_BYTES = 1 << 30,
 };
 
@@ -32,7 +32,7 @@ static int begin_with(
     struct beside *beside = &files->beside;
     struct chain_files found = {.listed = beside->files};
     beside->head = newest->head;
-    /* The next full backup needs space before the oldest one is deleted. */
+    /* Disk space to leave free: the next full backup is made before the oldest is deleted. */
     beside->leaves = BLOB_LEAVES + 2 * own_backups_bytes(newest);
     int status = own_backups_path(own, newest->name, beside->path, &beside->failure);
     if (status == STATUS_OK) {
@@ -47,7 +47,8 @@ static int begin_with(
         (void)backup_copies_purge(beside->copies.directory, &found.deleted.at[i]);
     }
     free(found.deleted.at);
-    /* A chain of an older release may have lost a list unnoticed. Its next backup repairs that. */
+    /* Remove unlisted copies only if the backup has a sequence number. A chain of an older release
+     * has none, and may have lost a list unnoticed. Its next backup repairs that. */
     if (status == STATUS_OK && newest->head.number != 0) {
         beside->removed = backup_copies_clean(&beside->copies);
     }
@@ -199,7 +200,7 @@ static void on_done(struct pool_job *job)
     beside->due_ms = 2 * now_ms - beside->began_ms;
     if (!beside->is_begun) {
         report(files);
-        /* A long list takes longer to check, so its retry is later. */
+        /* Retry if files are missing, 1 ms later for each file: a long list is slow to check. */
         beside->due_ms =
             beside->missing > 0 ? now_ms + FILES_RETRY_MS + beside->files.count : UINT64_MAX;
         beside->rereads = false;

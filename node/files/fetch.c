@@ -1,9 +1,10 @@
 /* Gets a file from other members, checks its hash, and keeps a copy. Uploads, reads and repairs all
- * come here, and share the fetch of one file.
+ * come here, and those that need the same file share one fetch.
  *
- * Heartbeats and marks use the same line between two nodes, and wait behind whatever is queued on
- * it. So only one piece is on its way from a member at a time, and its size follows the line: it
- * shrinks when it takes much longer than the fastest one did. */
+ * Heartbeats and teachers' marks use the same network link between two nodes, and wait behind
+ * whatever is queued on it. So only one piece of a file is on its way from a member at a time, and
+ * the size of the pieces adapts: it shrinks when a piece takes much longer than the fastest one
+ * did. */
 #include "base/steady_clock.h"
 #include "base/time_units.h"
 #include "node/files/files_private.h"
@@ -28,7 +29,7 @@ struct fetch {
     LIST_HEAD(, fetch_waiter) waiters;
     bool is_patient;
     bool is_busy;           /* A piece is being fetched, or a job of the pool has the file. */
-    uint64_t first, source; /* The member to ask first, and the one that is asked. 0: none. */
+    uint64_t first, source; /* The member to ask first, and the one being asked now. 0: none. */
     uint64_t tried[DRIVER_MEMBERS_MAX];
     unsigned tried_count;
     struct fetch_line *line; /* Set while a piece is being fetched. */
@@ -72,7 +73,7 @@ static void give_up_source(struct fetch *fetch, const char *why)
         fetch->tried[fetch->tried_count++] = fetch->source;
     }
     fetch->source = 0;
-    fetch->got = 0; /* The pieces from that member may be damaged. */
+    fetch->got = 0; /* Start again: the pieces from the failed member may be damaged. */
     fetch->files->fetches_wait = true;
 }
 
@@ -242,7 +243,7 @@ static bool goes_before(const struct fetch *a, const struct fetch *b)
                                           : a->file.size - a->got <= b->file.size - b->got;
 }
 
-/* Asks for the most urgent piece whose line is free. False: there is none. */
+/* Asks for the most urgent piece whose member is not sending another. False: there is none. */
 static bool ask_next(struct files *files)
 {
     struct fetch *best = NULL;
@@ -261,7 +262,6 @@ static bool ask_next(struct files *files)
     return line != NULL;
 }
 
-/* Ends each fetch that has no member left to ask. */
 static void choose_sources(struct files *files)
 {
     struct fetch *next;

@@ -97,7 +97,7 @@ int files_keep(
     if (status != STATUS_OK) {
         return status;
     }
-    /* The view is opened after the write. A deletion that it misses will find the copy later. */
+    /* Check for a deletion only after the write. A later deletion finds the copy itself. */
     files_view_open(&view, files);
     bool is_deleted = files_view_state(&view, file).file.generation > file->generation;
     if (files_view_close(&view) == STATUS_OK && is_deleted) {

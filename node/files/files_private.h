@@ -18,11 +18,11 @@ enum {
     FILES_HELD_MAX = 256 << 20,     /* Bytes of files in memory. One certificate may use half. */
 };
 
-/* The memory of one upload or download. It does not count towards the caller's share of the server,
- * so a front end that moves large files still has room for marks and pages. Zeroed at first. */
+/* The memory reserved for one upload or download. It is outside the caller's memory limit in the
+ * server, so large files do not crowd out a front end's other calls. Zeroed at first. */
 struct files_hold {
     const void *caller;
-    size_t size; /* 0: it holds nothing. */
+    size_t size; /* The bytes reserved. 0: none. */
     LIST_ENTRY(files_hold) link;
 };
 
@@ -41,7 +41,7 @@ static inline int files_refusal(int status)
 
 struct fetch;
 
-/* The owner keeps it until `done`, which never runs inside fetch_join(). */
+/* Waits for a fetch. The owner keeps it until `done`, which never runs inside fetch_join(). */
 struct fetch_waiter {
     /* data: the file, with the right hash, valid until this returns; empty if no member gave it.
      * kept: STATUS_OK if this node has flushed its own copy. */
@@ -50,7 +50,7 @@ struct fetch_waiter {
     LIST_ENTRY(fetch_waiter) link;
 };
 
-/* What this node knows of the line to one member. */
+/* The state and the measured speed of the network connection to one member. */
 struct fetch_line {
     uint64_t node;
     bool is_busy; /* A piece is being fetched. */
@@ -78,9 +78,9 @@ TAILQ_HEAD(lacking_list, lacking);
 struct repair {
     struct pool_job job;
     struct fetch_waiter waiter;
-    struct lacking *buckets[REPAIR_BUCKETS]; /* By hash. */
+    struct lacking *buckets[REPAIR_BUCKETS]; /* A hash table of the files to fetch. */
     struct lacking_list list; /* New files first, then those that wait for another attempt. */
-    struct lacking *at_work;  /* The file in work. It is not in the list meanwhile. */
+    struct lacking *at_work;  /* The file being repaired now. It is not in `list` meanwhile. */
     uint64_t due_ms;
     /* The pool's thread writes the fields below. */
     bool is_needed;
@@ -100,29 +100,29 @@ enum sweep_step { SWEEP_FOLLOW, SWEEP_COPIES, SWEEP_ROWS, SWEEP_ROOM, SWEEP_SCAN
 
 struct sweep {
     struct pool_job job;
-    enum sweep_step step;  /* The step that is running. */
-    enum sweep_step round; /* SWEEP_COPIES, SWEEP_ROWS, or SWEEP_NONE between two rounds. */
+    enum sweep_step step;  /* The kind of the job that is running. */
+    enum sweep_step round; /* A round's phase: SWEEP_COPIES, SWEEP_ROWS; SWEEP_NONE: no round. */
     bool is_running, is_recording, may_expire;
-    bool knows_ages;   /* The time is valid even for files that are older than this node. */
+    bool knows_ages;   /* trusted_ms may be used to expire even files older than this node. */
     uint64_t began_ms; /* When the step began. */
     uint64_t poll_ms, follow_ms, round_ms, room_ms, scan_ms; /* When each kind of step is due. */
     int64_t
         round_stamp_ms; /* The log's time, and the term that this node led, at the last round. */
     uint64_t round_term;
     uint64_t round_index; /* The node had applied this index when the round began. */
-    uint64_t again_ms;    /* The last pause after a round with has_left. */
+    uint64_t again_ms;    /* The last pause before a repeated round (see has_left). It doubles. */
     int64_t trusted_ms;   /* group_trusted_ms() when the step began. */
-    bool has_lacked_time; /* A step of the last round had no agreed time. */
+    bool has_lacked_time; /* The last round ran partly without a trusted time. */
     bool began_alone;     /* This node was the only member when the round began. */
     /* The pool's thread writes the fields below. */
     int status;
     uint64_t followed; /* All changes up to this index are handled. 0: no round has begun. */
-    bool has_ended;    /* The step has come to the end of its walk. */
+    bool has_ended;    /* The last job has reached the end of the files that it goes through. */
     struct stored_file round_at, scan_at;
-    uint64_t room_school; /* The last school that was checked. */
+    uint64_t room_school; /* The last school whose files were compared with its quota. */
     uint64_t scanned_bytes;
     struct stored_files lacking, expired;  /* All expired files belong to one school. */
-    bool is_for_erasure[SWEEP_STEP_FILES]; /* For each file of `expired`. */
+    bool is_for_erasure[SWEEP_STEP_FILES]; /* Per file of `expired`: an erasure is the cause. */
     uint64_t act_index;                    /* The index of the newest erasure record. */
     bool has_left; /* The round has found a file that must be deleted, and may still be here. */
     uint64_t seen_index;
@@ -160,10 +160,10 @@ struct files {
     struct file_store store;
     struct identity self;
     bool stops;
-    /* Their addresses identify two callers of the pool. So work on files never takes the threads of
-     * the front end that asks for them, and its pages do not wait. */
+    /* Only their addresses are used, as pool_job.caller. So work on files has its own threads, and
+     * does not delay the other calls of the front end that asks for the files. */
     char writing, reading;
-    /* One portal serves the families of many schools, and they must not hold up its teachers. */
+    /* Limits of uploads. Families have their own, so that they cannot hold up the teachers. */
     struct rate_limits allowances, family_allowances;
     LIST_HEAD(files_holds, files_hold) holds;
     LIST_HEAD(fetch_list, fetch) fetches;

@@ -201,7 +201,7 @@ static void on_save(struct rpc_call *call, const ProtobufCMessage *message, stru
     const struct bytes asked = field_bytes(request->recipient);
     struct error err = {0};
     (void)encoded;
-    /* Only the node's recipient is allowed. An operator who chose the key could read all files. */
+    /* Encrypt only for the node's key: an operator who chose the key could read all files. */
     if (backup_check_caller(service, rpc_call_identity(call), asked.size == 0, &err) == STATUS_OK &&
         asked.size != 0 &&
         !bytes_equal(asked, bytes_of(service->backup_recipient, BACKUP_CIPHER_KEY_SIZE))) {

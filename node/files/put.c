@@ -372,7 +372,7 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     }
 }
 
-/* The validator would refuse the upload after a deletion that this node has not applied. */
+/* First applies all committed entries: after a missed deletion the upload would be refused. */
 static void start(struct read *read)
 {
     uint64_t committed = group_status(read->service->group).driver.commit_index;

@@ -1,5 +1,5 @@
-/* The files of which this node has no good copy. They are fetched one after the other, at the rate
- * of copy_mib, until each is here or the log says that it is gone. */
+/* Fetches the files of which this node has no good copy, one after the other, at the rate of the
+ * setting copy_mib. It tries until each file is here or the log says that it is deleted. */
 #include "base/hex.h"
 #include "base/integer.h"
 #include "base/time_units.h"
@@ -11,7 +11,7 @@
 
 struct lacking {
     struct stored_file file;
-    uint64_t retry_ms; /* 0: no attempt has failed. */
+    uint64_t retry_ms; /* When to try the fetch again. 0: no attempt has failed. */
     TAILQ_ENTRY(lacking) link;
     struct lacking *next; /* The next file in the same bucket. */
 };

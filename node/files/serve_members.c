@@ -4,7 +4,6 @@
 #include <stddef.h>
 #include <stdlib.h>
 
-/* One call of a member. */
 struct serving {
     struct pool_job job;
     struct fetch_waiter waiter;

@@ -28,21 +28,21 @@
 enum {
     FOLLOW_MS = 200,
     ROUND_MS = 6 * 3600 * MS_IN_S,
-    /* The pause after a round that has found erased files left. It doubles each time. */
+    /* The first pause before a round is repeated because erased files remain. It doubles. */
     AGAIN_MS = 500,
     AGAIN_MAX_MS = 10 * 60 * MS_IN_S,
-    /* The log names a copy within the time limit of a call, or never. This time is far longer. */
+    /* A copy that the log does not mention is removed at this age. Uploads end far sooner. */
     UNNAMED_MS = 24 * 3600 * MS_IN_S,
     STEP_FILES = SWEEP_STEP_FILES,
     ROOM_MS = 5 * MS_IN_S,
-    ROOM_PAUSE_FACTOR = 10, /* The pause after a step grows by this many times its duration. */
+    ROOM_PAUSE_FACTOR = 10, /* A quota check adds this many times its duration to the pause. */
     SCAN_BYTES_A_SECOND = 1 << 20,
     SCAN_FILE_MS = 20,
     SCAN_PAUSE_MS = 10 * MS_IN_S,
 };
 static_assert(UNNAMED_MS > 10 * FILES_CALL_MS, "no copy of an upload that is under way is removed");
 
-/* One step, on the pool. */
+/* The state of one short job of the comparison. It runs on the pool. */
 struct step {
     struct files *files;
     struct sweep *sweep;
@@ -53,7 +53,7 @@ struct step {
     uint64_t index; /* The index of the change that was handled last. */
     bool has_purged;
     struct crash_work work;
-    bool has_school; /* `work` has begun for a school. */
+    bool has_school; /* crash_note_begin() was called on `work` for a school. */
 };
 
 static void leave_school(struct step *step)
@@ -63,7 +63,7 @@ static void leave_school(struct step *step)
     }
 }
 
-/* Returns false if the node has crashed twice in this school's files. Erased ones may remain. */
+/* False: skip the school, though erased files may remain. Its files have caused two crashes. */
 static bool turn_to_school(struct step *step, uint64_t school)
 {
     leave_school(step);
@@ -111,7 +111,7 @@ static void check_backup_disk(struct step *step)
     }
 }
 
-/* A file that has only expired stays beside the backups that list it, unless it is erased. */
+/* Deletes the copy beside the backups if the head deleted or erased the file, not if it expired. */
 static void purge_backups(struct step *step, const struct file_state *state)
 {
     const char *directory = step->files->service->config->backup.directory;
@@ -165,7 +165,8 @@ static void follow(struct step *step)
 
 /* ---- a round ---- */
 
-/* A copy is dated by this machine's clock, so it must be old by that clock and the trusted time. */
+/* Copies older than this time are removed if the log does not mention them. They are dated by this
+ * machine's clock, so they must be old both by that clock and by the trusted time. */
 static int64_t unnamed_before_ms(const struct sweep *sweep)
 {
     const int64_t own_ms = wall_clock_ms();
@@ -186,7 +187,6 @@ static void check_copy(struct step *step, const struct stored_file *copy)
     }
 }
 
-/* Checks the copies of the next school that has a directory. */
 static void walk_copies(struct step *step)
 {
     struct sweep *sweep = step->sweep;
@@ -224,8 +224,8 @@ static void note_expiry(struct step *step, struct source *source)
     step->sweep->seen_index = step->progress.index;
 }
 
-/* No backup has the files of families, so a restore loses them. Only a node that was alone knows
- * that nobody has a file. A later leader may just not have fetched it yet. */
+/* Whether a restore has lost this file: no backup has the files of families. Only a node that was
+ * the only member knows that nobody has it. A later leader may just not have fetched it yet. */
 static bool is_lost_by_restore(struct step *step, const struct file_state *state)
 {
     if (!step->sweep->began_alone || !state->of_family ||
@@ -264,7 +264,7 @@ static bool check_row(void *arg, const struct file_state *state)
         return true;
     }
     if (state->stored_index == 0) {
-        /* The round may have checked this copy before the file was deleted. */
+        /* The file was deleted after this round began, so its copy may still be here. */
         sweep->has_left = sweep->has_left ||
             (file_is_deleted_by_head(state) && state->head_index > sweep->round_index);
         purge_backups(step, state);
@@ -283,7 +283,8 @@ static bool check_row(void *arg, const struct file_state *state)
 
 /* ---- room ---- */
 
-/* Handles only one school per step, because it reads all files of a school near its quota. */
+/* Chooses files to expire early in a school near its quota. It reads all the school's files, so one
+ * call handles only one school. */
 static void make_room(struct step *step)
 {
     struct sweep *sweep = step->sweep;
@@ -338,7 +339,7 @@ static void run(struct pool_job *job)
     facts_init(&step.all, &step.view.views, journal->facts, &step.view.arena, 0);
     sweep->act_index = coverage_newest_erasure(&step.view.views, journal);
     if (sweep->followed == 0) {
-        sweep->followed = step.progress.index; /* The first round covers earlier changes. */
+        sweep->followed = step.progress.index; /* The first full comparison covers the past. */
     }
     if (sweep->step == SWEEP_FOLLOW) {
         follow(&step);
@@ -368,7 +369,8 @@ static void on_expiry_recorded(void *arg, uint64_t index, const struct error *er
     }
 }
 
-/* The validator refuses the entry if one of its files was uploaded or named since the check. */
+/* Records a FileDeleted for each expired file. The validator refuses the entry if one of the files
+ * was uploaded or referred to after seen_index. */
 static void record_expiry(struct files *files)
 {
     struct sweep *sweep = &files->sweep;
@@ -474,8 +476,8 @@ static bool is_alone(const struct files *files)
     return driver_members(group_driver(files->service->group), members) == 1;
 }
 
-/* A round is also due after an erasure record, when this node has become the leader, when the log's
- * time has jumped, and when the clocks agree again. */
+/* Begins a full comparison of the files with the log. It is due by the timer, after an erasure
+ * record, on a new leader, when the log's time has jumped, and when the clocks agree again. */
 static void begin_round_if_due(
     struct files *files, const struct group_status *status, uint64_t now_ms)
 {

@@ -136,7 +136,7 @@ static struct shown read_clocks(const struct clock *clock, const struct clock_qu
         }
     }
     if (shown.count == 0) {
-        /* A standby that hears nobody has only its own clock. */
+        /* No voter was heard, so this node is a standby. It has only its own clock. */
         insert(&shown, question->now.wall_ms - question->now.boot_ms);
         shown.median_ms = shown.offset_ms[0];
         return shown;
@@ -158,7 +158,7 @@ static int64_t agree_on(struct clock *clock, int64_t offset_ms, int64_t boot_ms)
     return boot_ms + offset_ms;
 }
 
-/* Whether a voter that is alone may believe its clock. */
+/* Whether the only voter may believe its clock: it has not jumped, or did so long enough ago. */
 static bool has_settled(struct clock *clock, int64_t offset_ms, int64_t boot_ms)
 {
     if (!clock->has_agreed || is_near(offset_ms, clock->offset_ms)) {

@@ -39,7 +39,7 @@ struct clock_reading {
 struct clock_peer {
     uint64_t node; /* 0: the slot is free. */
     int64_t heard_s;
-    /* The greatest offset that was measured in each second, and that second. */
+    /* For each recent second: the greatest clock offset measured in it, and its number. */
     int64_t offset_ms[CLOCK_WINDOW_S];
     int64_t second[CLOCK_WINDOW_S];
 };
@@ -54,7 +54,7 @@ struct clock {
     /* The agreed time that a leader has told last, and when. 0: none has. */
     int64_t told_ms;
     int64_t told_boot_ms;
-    /* For a voter that is alone: where its clock has jumped to, and when. */
+    /* For the only voter: the offset of its clock after a jump, and when the jump happened. */
     bool has_jumped;
     int64_t jump_offset_ms;
     int64_t jump_boot_ms;
@@ -71,9 +71,9 @@ struct clock_question {
 
 enum clock_source {
     CLOCK_AGREED,   /* A majority of the clocks agrees on the time. */
-    CLOCK_GOES_ON,  /* Counted on from the last agreement. */
-    CLOCK_NEAREST,  /* The clock nearest to the newest entry. */
-    CLOCK_WAITS_ON, /* A new leader must ask again: more clocks may be heard soon. */
+    CLOCK_GOES_ON,  /* The time of the last agreement, plus the time that has passed since. */
+    CLOCK_NEAREST,  /* The time of the clock that is nearest to the newest entry's time. */
+    CLOCK_WAITS_ON, /* No time yet. A new leader asks again: more clocks may be heard soon. */
 };
 
 struct clock_time {

@@ -23,21 +23,21 @@ enum {
     LOAD_MAX = 500,
     LOAD_OF_COMMIT = 30,
     LOAD_OF_ENTRY = 2,
-    LOAD_OF_MS = 4, /* Flushes may take a quarter of the time. */
-    /* One slow flush says nothing about the next, so at most this much of its time counts. */
+    LOAD_OF_MS = 4, /* The load per ms of a commit. So flushes may take a quarter of the time. */
+    /* At most this much of a commit's time adds to the load: one slow flush may be chance. */
     SLOWEST_MS = 40,
     FLUSH_RETRY_MS = 2000,
 
     GATHER_ENTRIES = APPLY_PIECE_RECORDS, /* The most entries that a follower gathers. */
-    GATHER_HEAVY_ENTRIES = APPLY_FLUSHED_TIMES * GATHER_ENTRIES, /* The same under load. */
-    GATHER_PAUSE_MS = 150,     /* Gathering stops after this time without a new entry. */
-    LATE_ENTRIES = 2000,       /* A follower that lacks this many entries is late. */
-    LATE_HEAVY_ENTRIES = 10000 /* The same under load. */
+    GATHER_HEAVY_ENTRIES = APPLY_FLUSHED_TIMES * GATHER_ENTRIES, /* Under a heavy load. */
+    GATHER_PAUSE_MS = 150, /* A follower applies its waiting entries if none comes for this long. */
+    LATE_ENTRIES = 2000,   /* A follower that lacks this many entries is late. */
+    LATE_HEAVY_ENTRIES = 10000 /* LATE_ENTRIES under a heavy load. */
 };
 
 /* ---- the load ---- */
 
-/* Only entries that come from now on are checked for urgency, so no earlier one may wait long. */
+/* The entries already in the log were not checked for urgency, so all count as urgent. */
 void group_gather_briefly(struct group *g)
 {
     g->gathering.urgent_index = driver_status(g->driver).last_index;
@@ -66,7 +66,7 @@ bool group_has_other_voter(const struct group *g)
 
 static void stop_flushing(struct group *g)
 {
-    /* The group learns only in its next turn that it has lost the lead. */
+    /* Ask the driver for the role: the group learns of a lost leadership only in its next turn. */
     g->flushing.is_off = driver_status(g->driver).role == DRIVER_LEADER && group_has_other_voter(g);
     if (g->flushing.is_off) {
         g->flushing.is_flushed = false;
@@ -93,7 +93,7 @@ void group_note_load(struct group *g, const struct apply_piece *piece)
     set_heavy(
         g, value > LOAD_MAX || (load->is_heavy && now < load->high_ms + GROUP_LIGHT_AFTER_MS));
     if (g->led_term != 0 && g->applied.index < g->found_index) {
-        load->value = 0; /* The first write after a rebuild must not put its result at risk. */
+        load->value = 0; /* So the first write does not leave the rebuilt views unflushed. */
     } else if (g->led_term != 0 && value > LOAD_MAX) {
         stop_flushing(g);
     }
@@ -104,7 +104,7 @@ void group_note_load(struct group *g, const struct apply_piece *piece)
 void group_follow_load(struct group *g, uint64_t now)
 {
     struct flushing *flushing = &g->flushing;
-    /* While a follower holds entries back, reads must go on waiting for them. */
+    /* The load stays heavy while entries are held back, so that reads go on waiting for them. */
     if (g->load.is_heavy && now >= g->load.high_ms + GROUP_LIGHT_AFTER_MS &&
         driver_status(g->driver).applicable <= g->applied.index) {
         set_heavy(g, false);
@@ -152,8 +152,8 @@ static bool is_hurried(const struct group *g, uint64_t applicable)
     return g->watches.next->index <= applicable || g->gathering.wanted_index > g->applied.index;
 }
 
-/* Whether apply may take its time: nobody waits for the verdicts of a follower, unless it is late.
- * Entries that the follower is still fetching count towards being late. */
+/* Whether applying may be slow or delayed. Nobody waits for a follower's verdicts, unless it is far
+ * behind. Entries that it is still fetching count as lacking. */
 bool group_has_time(const struct group *g, const struct driver_status *status)
 {
     const uint64_t applicable = status->applicable;
@@ -164,8 +164,8 @@ bool group_has_time(const struct group *g, const struct driver_status *status)
         !is_hurried(g, applicable);
 }
 
-/* A node that may soon become the leader must not gather for long. That is a node without a leader,
- * and the preferred member, which gets the lead only if it keeps up. */
+/* Whether this follower may delay applying entries for long. Not if it could soon be the leader:
+ * it knows no leader, or it is the preferred member, which gets the lead only if it keeps up. */
 static bool may_gather_long(const struct group *g, const struct driver_status *status)
 {
     return g->load.is_heavy && !g->gathering.is_watched &&
@@ -173,7 +173,7 @@ static bool may_gather_long(const struct group *g, const struct driver_status *s
         g->options.driver.prefer != g->options.driver.node;
 }
 
-/* Gathering saves work: many entries in one transaction change a page of the views only once. */
+/* Waiting for more entries saves work: one transaction changes a page of the views only once. */
 uint64_t group_gathers_until_ms(const struct group *g, const struct driver_status *status)
 {
     const struct gathering *gathering = &g->gathering;
@@ -197,12 +197,12 @@ void group_note_applicable(struct group *g, const struct driver_status *status, 
         gathering->newest_ms = now;
     }
     if (status->install_to > gathering->urgent_index) {
-        gathering->urgent_index = status->install_to; /* Fetched entries are not checked. */
+        gathering->urgent_index = status->install_to; /* Fetched entries all count as urgent. */
     }
 }
 
-/* Readers that come within GROUP_GATHER_MS share one commit. A node that is late, or whose disk
- * hangs, holds nothing back on purpose: it answers from the data that it has, and says its age. */
+/* Reads within GROUP_GATHER_MS share one commit of the views. No read waits at a node that is far
+ * behind or whose disk hangs: that node answers from its old data, and says how old it is. */
 uint64_t group_catch_up(struct group *g)
 {
     struct gathering *gathering = &g->gathering;

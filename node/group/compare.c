@@ -29,7 +29,6 @@ static struct compared *place_of(struct group *g, uint64_t node)
     return NULL;
 }
 
-/* Counts the voters whose last comparison had this result. */
 static unsigned count(struct group *g, enum comparison result, unsigned *voters)
 {
     struct driver_member members[DRIVER_MEMBERS_MAX];

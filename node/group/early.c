@@ -3,7 +3,7 @@
  * over. */
 #include "node/group/group_private.h"
 
-/* The longest time that committed entries wait for later ones that are validated with them. */
+/* The longest time that committed entries wait for uncommitted ones in the same transaction. */
 enum { EARLY_WAIT_MS = 50 };
 
 void group_validate_early(struct group *g)

@@ -8,7 +8,9 @@
 
 enum {
     PARKED_RETRY_MS = 1000,
-    PASS_ON_ELECTIONS = 5, /* An attempt may hold up writes for two time-outs. */
+    /* The pause between two handovers, in election time-outs. An attempt may hold up writes for two
+     * of them. */
+    PASS_ON_ELECTIONS = 5,
     STALLED_MS = 5000,
 };
 
@@ -209,7 +211,7 @@ static bool cannot_record(const struct group *g)
     return g->full != STATUS_OK || g->parked != STATUS_OK || is_revoked(g);
 }
 
-/* A follower reports if it would only pass the leadership on. A leader makes no offer to lead. */
+/* A follower that would only hand leadership on says so. A leader never offers to lead anyway. */
 static void tell_unwell(struct group *g)
 {
     if (g->led_term == 0) {
@@ -229,7 +231,7 @@ static void pass_leadership_on(struct group *g)
         return;
     }
     const struct driver_member fitter = find_fitter(g);
-    /* A leader that rebuilds its views delays writes until it has applied all that it found. */
+    /* A leader that rebuilds its views delays writes until it has applied up to found_index. */
     bool is_late = is_far_behind(g, g->applied.index) && !is_far_behind(g, fitter.applied_index);
     uint64_t successor = cannot_apply || is_late ? fitter.node : 0;
     if (to_anybody || successor != 0) {
@@ -343,7 +345,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
         answer_result(g, &piece->results[i]);
     }
     if (status == STATUS_UNIMPLEMENTED || status == APPLY_CRASHED) {
-        /* Only newer software can apply this. Another node may run it, so no caller waits here. */
+        /* Only newer software can apply this entry. Callers must try a node that may run it. */
         group_give_up(g);
     }
     if (parks) {
@@ -417,7 +419,7 @@ void group_expect_commit(struct group *g, uint64_t index)
     }
 }
 
-/* The leader sends its commit index with the answer. Under load the next entries bring it first. */
+/* Asks the leader for its commit index, unless new entries have already brought that index. */
 static void ask_for_commit(struct group *g)
 {
     if (g->expected_index != 0 &&

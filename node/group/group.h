@@ -30,14 +30,14 @@ enum {
     GROUP_UNCOMMITTED_MAX = 64 << 20, /* If more bytes wait, a write gets STATUS_BUSY. */
     GROUP_BATCH_BYTES = 4 << 20,      /* The limit for one call of driver_submit(). */
     GROUP_BATCH_ENTRIES = 1024,
-    /* A new leader applies this many entries in about a second, while writes wait. */
+    /* A new leader with more entries to apply (about a second's work) hands over if it can. */
     GROUP_BEHIND_MAX = 20000,
-    /* How long certificates that callers have only shown wait for others, to share an entry. */
+    /* How long a caller's certificate waits to be recorded, so that several share an entry. */
     GROUP_CERTIFICATES_WAIT_MS = 10 * 60 * 1000,
-    GROUP_GATHER_MS = 50,         /* How long a follower gathers entries for one commit. */
-    GROUP_GATHER_HEAVY_MS = 1000, /* The same under a heavy load, if nobody can notice it. */
-    GROUP_CATCH_UP_MS = 2000,     /* The longest time that a read waits for gathered entries. */
-    GROUP_LIGHT_AFTER_MS = 2000,  /* A heavy load counts as ended after this time. */
+    GROUP_GATHER_MS = 50,         /* How long a follower collects entries to apply them together. */
+    GROUP_GATHER_HEAVY_MS = 1000, /* GROUP_GATHER_MS under a heavy load, if nobody can notice. */
+    GROUP_CATCH_UP_MS = 2000,     /* The longest wait of a read for entries that were held back. */
+    GROUP_LIGHT_AFTER_MS = 2000,  /* A heavy load counts as ended after it was low for this long. */
 };
 
 /* What a group needs from its surroundings. */
@@ -51,13 +51,13 @@ struct group_world {
      * result, and there is no second request before that. If `patient`, nobody waits for the
      * entries, so the machine's other work goes first. */
     void (*apply)(void *arg, uint64_t from, uint64_t to, bool patient);
-    /* The same for records that are not committed yet, so that they are validated while they are
-     * replicated. settle() says later whether they are committed: if not, nothing may be left of
-     * them. group_applied() follows in both cases. The records stay valid until then. */
+    /* Like `apply`, for records that are not committed yet, so that they are validated while they
+     * are replicated. settle() says later whether they are committed: if not, nothing may be left
+     * of them. group_applied() follows in both cases. The records stay valid until then. */
     void (*validate)(void *arg, const struct record *records, size_t count);
     void (*settle)(void *arg, bool committed);
-    /* If `flushes`, asks for views_make_flushed(). group_views_flushed() reports the result, and
-     * there is no second such request before that. Otherwise asks for views_hurry(). */
+    /* If `flushes`, asks for views_make_flushed(). group_views_flushed() reports the result before
+     * any second such request. Otherwise asks to stop flushing the views, by views_hurry(). */
     void (*flush_views)(void *arg, bool flushes);
     void *arg; /* The first argument of all these functions and of the driver's hooks. */
 };
@@ -67,19 +67,19 @@ struct group_options {
     struct log *log;
     struct journal *journal;
     uint64_t applied;       /* The index that journal_open() gave. */
-    bool are_views_flushed; /* As views_are_flushed() says. */
+    bool are_views_flushed; /* The views are completely on the disk: views_are_flushed(). */
     uint64_t term, vote;
-    unsigned loss; /* With is_uncertain and members, as in struct driver_world. */
+    unsigned loss; /* What the node has lost. This and the next two fields go to driver_world. */
     bool is_uncertain;
     struct bytes members;
     uint64_t behind_max; /* 0: GROUP_BEHIND_MAX. For tests. */
-    /* Borrowed. The group adds the signed settings that it applies, and records those that others
-     * add. It accepts no write of a revoked caller. NULL: it does none of that. */
+    /* Borrowed. The group adds the signed items of applied entries to this set, and records those
+     * that others add. It refuses the writes of revoked callers. NULL: it does none of that. */
     struct signed_settings *settings;
     /* Borrowed. The group gives it the agreed time. NULL: the agreed time is trusted at once. */
     struct trusted_time *trusted;
-    /* Entries are validated only after their commit. One that crashes the node earlier may not
-     * reach the log, and its client would send it again for ever, each time for another index. */
+    /* True: validate entries only after their commit. An entry that crashes the node before that
+     * may not reach the log, and its client would resend it for ever, each time for a new index. */
     bool validates_late;
     bool is_read_only; /* The log is a read-only restore of an old state, and accepts no writes. */
 };
@@ -115,7 +115,7 @@ struct group_answer {
     uint64_t taken_index;
     int64_t recorded_at_ms;
     const struct verdict *verdict; /* Valid until the callback returns. */
-    /* The caller's certificate may never write this. It was refused before the log. */
+    /* The write was refused and not recorded: the caller's certificate may never write this. */
     bool turned_away;
 };
 
@@ -144,10 +144,9 @@ void group_views_flushed(struct group *group, int status);
 /* why is STATUS_FULL or STATUS_MAP_FULL if the log cannot grow, and STATUS_OK when it can again. A
  * leader whose log cannot grow hands leadership over. */
 void group_set_full(struct group *group, int why);
-/* The node has a problem that the group does not see. It then does not get the leadership as the
- * preferred member. */
+/* Sets whether the node has a problem that the group does not see. With such a problem it does not
+ * take over the leadership, even if it is the preferred leader. */
 void group_set_unwell(struct group *group, bool unwell);
-/* Changes the preferred leader, as driver_prefer() does. */
 void group_prefer(struct group *group, uint64_t node);
 /* The highest feature level that the software of every member knows. An entry that raises the level
  * further is refused with STATUS_PRECONDITION, because some member could not apply what follows. */
@@ -164,15 +163,15 @@ void group_note_commit(struct group *group);
 /* Signed settings are recorded in the name of this node. Call this before the first turn, and after
  * a renewal. */
 void group_set_identity(struct group *group, const struct identity *self);
-/* A leader records signed items other than certificates at once. After this call it also records at
- * once the certificates that it has now. */
+/* Makes the leader record the certificates that it has now without the usual wait
+ * (GROUP_CERTIFICATES_WAIT_MS). Other signed items are always recorded at once. */
 void group_hurry_signed_settings(struct group *group);
-/* How many revocations, recipients and settings are not in the log, as far as it is applied. */
+/* How many signed revocations, backup recipients and settings the applied log does not have yet. */
 size_t group_unrecorded_statements(const struct group *group);
 
 /* ---- waiting for apply ---- */
 
-/* The caller owns it, and keeps it until `reached` is called or group_unwatch() returns. */
+/* Waits for an index. The caller keeps it until `reached` is called or group_unwatch() returns. */
 struct group_watch {
     uint64_t index;
     /* stopped: the group is being destroyed, and index may not be applied. */
@@ -183,22 +182,22 @@ struct group_watch {
  * reached, watch only an index that is not applied yet. */
 void group_watch(struct group *group, struct group_watch *watch);
 void group_unwatch(struct group_watch *watch);
-/* Call it when a read arrives. Under a heavy load a follower holds committed entries back, and one
- * of them may end the reader's right. It applies them now. Returns the index for which the read
- * must wait, for GROUP_CATCH_UP_MS at most. 0: it need not wait. */
+/* Call it when a read arrives. Under a heavy load a follower delays committed entries, and one of
+ * them may take away the reader's rights. This call makes the follower apply them now. Returns the
+ * index for which the read must wait, for GROUP_CATCH_UP_MS at most. 0: it need not wait. */
 uint64_t group_catch_up(struct group *group);
 bool group_has_other_voter(const struct group *group);
-/* Sets whether somebody must learn of each new entry soon. */
+/* Sets whether somebody waits for news of each entry. A follower then delays them only briefly. */
 void group_set_watched(struct group *group, bool is_watched);
-/* Since the start, no entry of the school was applied after this index. It is usually that of the
- * school's newest entry, but some schools share one value. */
+/* Returns an index after which no entry of the school was applied since the start. It is usually
+ * that of the school's newest entry, but may be higher: some schools share one slot. */
 uint64_t group_school_index(const struct group *group, uint64_t school);
 
 /* Call it when a reader waits for an entry that it knows to be committed. A follower that does not
  * know this yet asks its leader. Otherwise it would learn it with the next entry or heartbeat. */
 void group_expect_commit(struct group *group, uint64_t index);
-/* As driver_hurry(), but one question at a time. The answer serves all who came before the
- * question. False: the last one is not answered yet, so call again after the next event. */
+/* Asks the leader to confirm how fresh this node is (driver_hurry()), for all reads that wait now.
+ * False: the last question is not answered yet, so call again after the next event. */
 bool group_hurry(struct group *group);
 
 /* ---- status ---- */
@@ -206,16 +205,16 @@ bool group_hurry(struct group *group);
 struct group_status {
     struct driver_status driver;
     struct journal_progress applied;
-    const struct digests *digests; /* Valid as long as the group. */
-    /* How long writes took from their stamp to their verdict. Valid as long as the group. */
+    const struct digests *digests; /* Recent running digests. Valid as long as the group. */
+    /* How long writes took from getting their time to their verdict. Valid as long as the group. */
     const struct histogram *commits;
     int parked;       /* Why committed entries are not applied. STATUS_OK: they are. */
     bool full;        /* The log or the views cannot grow. */
     int64_t clock_ms; /* The time that a new entry would get. */
-    /* Only for a leader: no majority of clocks agrees, and entries are marked. */
+    /* Only for a leader: no majority of clocks agrees, so new entries get this flag too. */
     bool clock_untrusted;
     int64_t clock_agreed_ms; /* With clock_untrusted: when a majority last agreed; 0: never. */
-    /* Only for a leader: time is a minute behind the newest entry, and writes are refused. */
+    /* Only for a leader: its time is a minute behind the newest entry's, so it refuses writes. */
     bool clock_behind;
     size_t waiting; /* Number of writes without an answer. */
     size_t waiting_bytes;
@@ -234,8 +233,8 @@ int64_t group_agreed_ms(struct group *group);
 /* The trusted time: the agreed time without the jumps of the last week (base/trusted_time.h). 0:
  * there is none now. A node deletes by age only according to this time. */
 int64_t group_trusted_ms(struct group *group);
-/* The same for data that may be older than this node. It is also 0 in the first week of a node that
- * has joined an old log, because the clocks may have been wrong before it joined. */
+/* group_trusted_ms() for data that may be older than this node. It is also 0 in the first week of a
+ * node that has joined an old log, because the clocks may have been wrong before it joined. */
 int64_t group_trusted_for_old_ms(struct group *group);
 /* By how much `ms` is ahead of the trusted time, even while the members disagree. At least 0. */
 int64_t group_untrusted_ms(struct group *group, int64_t ms);

@@ -1,6 +1,6 @@
-/* Writes without an answer: from their stamp until they are applied. They are found by school and
- * entry id, and kept in the order of the log. A second call with the same bytes waits for the same
- * answer.
+/* The writes that the leader has given a time, and that are not applied and answered yet. They are
+ * found by school and entry id, and kept in the order of the log. A second call with the same bytes
+ * waits for the same answer.
  *
  * Pure. Threads: the loop. */
 #ifndef NODE_GROUP_PENDING_H

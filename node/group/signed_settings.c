@@ -89,8 +89,8 @@ static int take_signed_setting(struct group *g, struct bytes encoded)
         : status;
 }
 
-/* Forged items are skipped. So is a damaged record: its items are in the file `orders`, and a
- * leader records them again. */
+/* Adds the signed items of the entry at `index` to the settings. Skips forged items, and a damaged
+ * record: its items are also in the file `orders`, and a leader records them again. */
 static int take_entry(struct group *g, uint64_t index)
 {
     struct log_reader reader;
@@ -269,7 +269,7 @@ void group_record_signed_settings(struct group *g)
         return;
     }
     uint64_t now_ms = g->hooks.now_ms(g->world.arg);
-    /* Until a leader has applied all that it found, it does not know what the log lacks. */
+    /* A new leader knows which items the log lacks only after applying up to found_index. */
     if (!is_due(g, now_ms) || g->led_term == 0 || g->applied.index < g->found_index ||
         g->applied.level < LEVEL_OF_PROMISES || g->retiring || log->is_recording ||
         now_ms < log->retry_ms) {

@@ -52,7 +52,7 @@ int64_t group_agreed_ms(struct group *g)
     return agreed_reading(g).shown_ms;
 }
 
-/* A node that has not caught up yet cannot tell which entries came before a jump. */
+/* The trusted time waits until the node has caught up, to tell which entries came before a jump. */
 void group_follow_time(struct group *g)
 {
     const struct trusted_time_reading now = agreed_reading(g);
@@ -143,15 +143,15 @@ struct held {
     STAILQ_ENTRY(held) link;
 };
 
-/* A new leader may have found a ClockReset in its log. It knows the clock epoch and the newest time
- * when it has applied all that it found. A ClockReset waits until no write is pending, and delays
- * all later writes. */
+/* Whether a write must wait for its time. A new leader knows the clock epoch and the newest time
+ * only when it has applied the log up to found_index, which may hold a ClockReset. A new ClockReset
+ * (`resets`) waits until no write is pending, and delays all later writes. */
 static bool is_too_early(struct group *g, bool resets)
 {
     g->resetting = g->resetting && g->pending.count > 0;
     bool retired = g->retiring && driver_status(g->driver).accepts;
     if (g->parked != STATUS_OK || g->full != STATUS_OK || retired) {
-        return false; /* The write is refused now. */
+        return false; /* No waiting: the write will be refused at once. */
     }
     return g->applied.index < g->found_index || g->resetting || (resets && g->pending.count > 0) ||
         group_now(g).source == CLOCK_WAITS_ON;

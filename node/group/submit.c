@@ -10,7 +10,6 @@
 
 enum { SENTENCE_SIZE = 160 };
 
-/* One call of group_submit(). */
 struct call {
     struct group *group;
     const struct group_request *request;
@@ -234,8 +233,9 @@ static bool is_block_young(struct group *g, uint64_t school, const Zhurnal__V1__
     return log_reader_close(&log) != STATUS_OK || age_ms < BLOCKS_WAIT_MS - TRUSTED_TIME_JUMP_MS;
 }
 
-/* The validator knows only the times of entries, so a jump of the clocks would shorten a block's 72
- * hours. Returns the number of a TextsErased for which they have not really passed, or 0. */
+/* Texts may be erased only 72 hours after they were blocked. The validator knows only the times of
+ * entries, so a jump of the clocks would shorten that wait. Returns the number (from 1) of a
+ * TextsErased event that really comes too early, or 0. */
 static uint32_t find_early_erasure(const struct call *call)
 {
     const Zhurnal__V1__Draft *draft = call->submission.draft;
@@ -263,7 +263,7 @@ static int check(struct call *call, struct verdict *verdict)
     return status;
 }
 
-/* Returns true if the write was refused. An entry that is invalid anyway goes to the validator. */
+/* True: it has refused an erasure as too early. Invalid entries are left to the validator. */
 static bool refuse_early_erasure(struct call *call)
 {
     struct verdict verdict;
@@ -316,7 +316,7 @@ static int stamp_time(struct call *call, struct entry_stamp *stamp, struct error
                                                : group_stamp(call->group, stamp, err);
 }
 
-/* Returns NULL after a failure. */
+/* Encodes the entry with what the leader adds, such as time and principal. NULL: failure. */
 static struct payload *stamp(struct call *call, struct error *err)
 {
     struct group *g = call->group;
@@ -373,7 +373,7 @@ static void queue(struct call *call)
     g->world.wake(g->world.arg);
 }
 
-/* Queues the write, or keeps it until it can be stamped. */
+/* Queues the write, or keeps it until the leader can give it its time. */
 static void queue_or_hold(struct call *call)
 {
     bool resets = names_clock_reset(call);
@@ -432,7 +432,7 @@ static void take(struct call *call)
     if (turn_away(call) || answer_from_journal(call)) {
         return;
     }
-    if (call->group->parked == APPLY_CRASHED) { /* A check of that entry would crash too. */
+    if (call->group->parked == APPLY_CRASHED) { /* Even a dry run could crash the node again. */
         answer_error(call, STATUS_UNAVAILABLE, group_parked_text(APPLY_CRASHED));
     } else if (call->submission.check_only) {
         check_unless_refused(call);

@@ -104,7 +104,6 @@ bool admission_is_journal_new(const struct admission *admission)
 
 /* ---- checking ---- */
 
-/* Checks the directory against the entries that are applied by now. */
 static int check_directory(struct directory_seen *seen)
 {
     struct admission *admission = seen->owner;
@@ -142,7 +141,7 @@ static void on_recorded(void *arg, const struct group_answer *answer)
     seen->asked = false;
     seen->retry_ms = seen->owner->now_ms + DIRECTORIES_RETRY_MS;
     if (answer->status != STATUS_OK) {
-        return; /* The leader tries again after a pause. */
+        return; /* The leader tries to record the directory's id again after a pause. */
     }
     if (check_directory(seen) == STATUS_OK) {
         log_info("the data directory of %" PRIx64 " is recorded", seen->node);

@@ -23,12 +23,12 @@ struct directory_seen {
     struct admission *owner;
     uint64_t node; /* 0: this slot is free. */
     uint8_t directory[UUID_SIZE];
-    /* settled: its id is recorded, or it was refused. asked: the entry is on its way to the log. */
+    /* settled: the directory's id is recorded, or refused. asked: its entry is being recorded. */
     bool settled, asked;
     uint64_t retry_ms;
 };
 
-/* It must not be moved in memory. */
+/* The data directories that members have shown. The struct must not be moved in memory. */
 struct admission {
     struct group *group;
     const struct identity *self; /* Ids are recorded in the name of this identity. */
@@ -38,8 +38,8 @@ struct admission {
     void *arg;
     struct directory_seen seen[DRIVER_MEMBERS_MAX];
     uint64_t now_ms;
-    uint64_t checked_at; /* The applied index at the last check. */
-    /* In this term, entries up to known_from may contain ids that are not applied yet. */
+    uint64_t checked_at; /* The applied index when the directories were last checked. */
+    /* This leader's term, and the end of its log then. It records no id until that is applied. */
     uint64_t term, known_from;
 };
 

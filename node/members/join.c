@@ -225,7 +225,7 @@ static int ask_all(struct joining *joining, struct error *err)
     return status;
 }
 
-/* systemctl must not wait for an operator, so the service counts as started from here on. */
+/* Tells systemd "started" at once: systemctl must not wait until an operator adds the node. */
 static int wait_and_join(struct joining *joining, struct error *err)
 {
     systemd_notify("READY=1");

@@ -107,7 +107,6 @@ static void remove_pair(const char *tls, const char *name)
     }
 }
 
-/* Removes what an interrupted first start has made. */
 static int clear_tls(const char *tls, struct error *err)
 {
     log_key_remove(tls);
@@ -213,7 +212,6 @@ static int take_vacant(struct store *store, const struct node_config *config, st
     return status == STATUS_OK && !founding_stands(config->data) ? found_anew(config, err) : status;
 }
 
-/* Renames tls.new to tls: the last step of a first start. */
 static int put_in_place(const struct store *store, struct error *err)
 {
     char fresh[DIRECTORY_PATH_SIZE];
@@ -224,7 +222,7 @@ static int put_in_place(const struct store *store, struct error *err)
     }
     bool placed = rename(fresh, tls) == 0;
     if (!placed && (errno == ENOENT || errno == ENOTEMPTY || errno == EEXIST)) {
-        return STATUS_OK; /* An earlier start has renamed it. */
+        return STATUS_OK; /* An earlier start has already renamed tls.new to tls. */
     }
     return placed && directory_sync(store->path) == STATUS_OK
         ? STATUS_OK

@@ -21,7 +21,7 @@
  * certificate without a node's data, an address beyond loopback for a node that runs alone. */
 int single_node_take(struct store *store, const struct node_config *config, struct error *err);
 
-/* True if the node was created in this way: the CA's key is in tls/. */
+/* True if a first start without configuration has created the node: the CA's key is in tls/. */
 bool single_node_is(const struct store *store);
 
 /* Prints how to call this node, which listens on host and port. */

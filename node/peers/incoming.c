@@ -147,7 +147,6 @@ static int check_late(
                            : "was here already. If its clock was set back, wait for a minute");
 }
 
-/* Logs a refusal once for each reason. */
 static void note_refusal(struct peers *peers, struct link *link, const struct error *err)
 {
     struct incoming *incoming = &link->incoming;
@@ -225,7 +224,7 @@ static void take_hello(struct peers *peers, struct rpc_call *call,
         rpc_channel_hurry(link->raft);
     }
     if (link->bulk != NULL) {
-        rpc_channel_hurry(link->bulk); /* It may lead soon, and writes must be passed to it. */
+        rpc_channel_hurry(link->bulk); /* The member may lead soon, and get forwarded writes. */
     }
 }
 

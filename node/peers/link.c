@@ -94,7 +94,7 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     link->retry_ms =
         uv_now(peers->loop) + (early ? PEERS_TICK_MS : (uint64_t)PEERS_RETRY_MS << link->refusals);
     link->refusals += result->answered && link->refusals < PEERS_RETRY_DOUBLINGS;
-    /* If the connection was lost, on_state() gets the reason. */
+    /* Note why the stream has ended. If the whole connection was lost, on_state() does that. */
     if (rpc_channel_state(link->raft) == RPC_CHANNEL_READY && !early) {
         bool refused = result->answered && result->code == GRPC_PERMISSION_DENIED;
         bool silent = result->sentence[0] == 0;
@@ -164,8 +164,9 @@ static void start_stream(struct link *link)
 
 /* ---- the channels ---- */
 
-/* A process that dies closes both connections, in any order. After the second one its address is
- * tried at once. A proxy refuses by closing what it has accepted, so any failure counts. */
+/* Detects a member's dead process, which closes both connections in any order. When both are
+ * closed, the member is dialled at once. If that fails in any way, the member is reported as gone:
+ * a proxy refuses by closing a connection that it has accepted. */
 static void check_if_gone(struct link *link, bool has_dialled)
 {
     struct peers *peers = link->peers;
@@ -202,7 +203,7 @@ static void on_state(struct rpc_channel *channel, enum rpc_channel_state state, 
 
 static struct rpc_channel *open_channel(struct link *link, bool raft)
 {
-    /* The second connection is mostly idle, and each of its calls has a limit of its own. */
+    /* Save traffic on the bulk connection: it is mostly idle, and its calls have time limits. */
     bool is_frugal = !raft && link->peers->options.slow_links;
     struct rpc_channel *channel;
     struct rpc_channel_options options = {.host = link->host,
@@ -241,7 +242,8 @@ static bool is_overdue(const struct link *link)
         (call == NULL || now_ms - rpc_call_heard_ms(call) >= PROBE_SILENCE_MS);
 }
 
-/* Writes may still wait for a former leader, if the other members have noticed its death first. */
+/* Pings a silent leader, and also a former one for which forwarded writes still wait: the other
+ * members may have noticed its death first. */
 static bool check_if_dead(struct link *link, uint64_t leader)
 {
     struct peers *peers = link->peers;

@@ -32,21 +32,20 @@ struct peers_options {
     struct state_identity identity; /* This node's identity, for the hello. */
     uint32_t level_max;
     const char *version;
-    const struct trusted_time *trusted; /* For the hello. Borrowed. May be NULL. */
-    struct log *log;                    /* For answers to Pull. */
-    bool slow_links;                    /* Chooses the timers of base/links.h. */
+    const struct trusted_time *trusted; /* The time to send in hellos. Borrowed. May be NULL. */
+    struct log *log; /* This node's log, from which other members fetch records (Pull). */
+    bool slow_links; /* Chooses the timers of base/links.h. */
     /* A fetch asks another member after this long a silence. 0: the default of base/links.h. */
     unsigned pull_silence_ms;
 };
 
-/* What peers needs from the daemon. */
 struct peers_hooks {
     /* Called when the node has accepted this node's hello, and when that stream has ended. */
     void (*connected)(void *arg, uint64_t node, bool connected);
     /* Optional. The node's process or machine is probably dead, but the network may be the reason
      * too. sign says what the node does, for the log. */
     void (*gone)(void *arg, uint64_t node, const char *sign);
-    /* Optional, and needs gone. The leader, which is probed when it falls silent. 0: none. */
+    /* Optional; needs `gone` too. Returns the leader, to be pinged if it falls silent. 0: none. */
     uint64_t (*leader)(void *arg);
     /* Gives the next frame for the node, as driver_next_frame() does. */
     bool (*next_frame)(
@@ -62,14 +61,14 @@ struct peers_hooks {
     bool (*was_removed)(void *arg, uint64_t node);
     /* Optional. A member says that this node was removed. */
     void (*removed)(void *arg);
-    /* Optional. This member knows another data directory of this node. */
+    /* Optional. Member `node` refuses this node, as it knows another data directory of it. */
     void (*replaced)(void *arg, uint64_t node);
     /* Optional. A node that this node does not know as a member wants to send frames. */
     void (*stranger)(void *arg, uint64_t node);
     /* A frame has come. A failure ends the stream. */
     int (*receive)(
         void *arg, uint64_t from, const Zhurnal__Peer__V1__Frame *frame, struct error *err);
-    /* They do what driver_pulled(), driver_wants_pull() and driver_pull_failed() do. */
+    /* For a fetch. They act as driver_pulled(), driver_wants_pull() and driver_pull_failed(). */
     int (*pulled)(void *arg, const struct record *records, size_t count);
     uint64_t (*wants_pull)(void *arg);
     void (*pull_failed)(void *arg);
@@ -150,7 +149,7 @@ int peers_forward(struct peers *peers, uint64_t node,
 struct peers_standing {
     int64_t heard_ms_ago;          /* The time since its last data came; negative: none came. */
     uint64_t round_trip_us;        /* 0: it is not measured. */
-    const char *unreachable;       /* Why this node cannot reach it. Empty: it can. */
+    const char *unreachable;       /* Why this node cannot reach the member. Empty: it can. */
     const char *refused_by_member; /* Why the member refuses this node. Empty: it does not. */
     const char *refused_by_node;   /* Why this node refuses the member. Empty: it does not. */
 };

@@ -16,8 +16,8 @@ enum {
     PEERS_STEADY_MS = 1000,    /* A stream of this age counts as stable. */
     /* The low bits of a session number count the streams of one process. */
     PEERS_SESSION_BITS = 20,
-    PEERS_REFUSED_MS = 20000,    /* A refused node that still runs tries again within this time. */
-    PEERS_LATE_MS = 45000,       /* The server closes a silent connection earlier than this. */
+    PEERS_REFUSED_MS = 20000, /* A refused node that still runs tries again within this time. */
+    PEERS_LATE_MS = 45000,    /* An old stream cannot arrive this late: the server has closed it. */
     PEERS_PIECE_BYTES = 1 << 20, /* The size of one message of Pull. */
     PEERS_PIECE_RECORDS = 4000,
 };
@@ -34,21 +34,21 @@ uint64_t peers_epoch_in(struct bytes details, const char *name);
 struct incoming {
     struct rpc_call *call;        /* NULL: no stream with an accepted hello is open. */
     uint64_t session;             /* The session number of the last accepted stream. */
-    uint64_t ended_ms;            /* When that stream ended. */
+    uint64_t ended_ms;            /* When the last accepted stream ended. */
     char refusal[PEERS_WHY_SIZE]; /* Why its last hello was refused. Empty: it was accepted. */
-    uint64_t refused_ms;          /* When that hello was refused. */
+    uint64_t refused_ms;          /* When the node's hello was last refused. */
 };
 
 /* Which process runs at the member's address. */
 struct peer_place {
-    struct rpc_stream *asking; /* Identify is running; NULL: it is not. */
-    bool known;                /* start is valid. */
-    uint8_t start[UUID_SIZE];  /* The process at the address. */
-    uint8_t other[UUID_SIZE];  /* A process that sent a hello and may run elsewhere. */
-    bool other_waits;          /* `other` waits for the answer to Identify. */
+    struct rpc_stream *asking; /* The running call of Identify, which asks this. NULL: none. */
+    bool known;                /* The address has answered, so `start` is valid. */
+    uint8_t start[UUID_SIZE];  /* The random id of the process at the address. */
+    uint8_t other[UUID_SIZE];  /* The id in a hello that may come from a copy of the member. */
+    bool other_waits; /* Whether `other` runs elsewhere is not known until Identify answers. */
     bool other_is_elsewhere;
-    struct rpc_call *call; /* Its hello waits for the answer. A reference is held. NULL: none. */
-    Zhurnal__Peer__V1__RaftRequest *greeting; /* A copy of that hello. */
+    struct rpc_call *call; /* A call whose hello waits for Identify, or NULL. Holds a reference. */
+    Zhurnal__Peer__V1__RaftRequest *greeting; /* A copy of the hello that waits. */
 };
 
 /* Another member. */
@@ -58,12 +58,12 @@ struct link {
     char address[PEERS_HOST_SIZE + 8];
     char host[PEERS_HOST_SIZE];
     int port;
-    struct rpc_channel *raft, *bulk; /* NULL: none. */
+    struct rpc_channel *raft, *bulk; /* For Raft's frames; for Pull and Forward. NULL: none. */
     struct rpc_stream *stream;       /* Carries this node's frames; NULL: none. */
     uint64_t accepted_ms;            /* When the member accepted the hello; 0: it has not. */
     unsigned refusals;               /* The number of refusals since the last accepted hello. */
     uint64_t retry_ms;
-    uint64_t hurried_ms; /* The incoming.ended_ms after which this node last dialled at once. */
+    uint64_t hurried_ms; /* incoming.ended_ms at the last immediate redial: one for each end. */
     bool dials;          /* The channel `raft` is connecting. */
     bool ready;          /* There may be frames to send. */
     /* The state that was logged last. All these fields are empty at first. */
@@ -84,11 +84,11 @@ struct link {
 struct pull {
     bool wanted; /* False: nothing is being fetched. */
     uint64_t to, to_term;
-    uint64_t got;      /* hooks.pulled has taken the records up to here. */
-    uint64_t held_ms;  /* The last time when this node itself held the fetch back. */
-    uint64_t due_ms;   /* Until this time, the received bytes use up the configured rate. */
+    uint64_t got;      /* The index of the last record that was given to hooks.pulled. */
+    uint64_t held_ms;  /* When this node last paused the fetch. That does not count as silence. */
+    uint64_t due_ms;   /* When the bytes received so far would have come at the configured rate. */
     bool waits;        /* The records are written, and the fetch waits only for the rate limit. */
-    struct link *link; /* The member that sends them; NULL: none was asked yet. */
+    struct link *link; /* The member that sends the records; NULL: none was asked yet. */
     struct rpc_stream *stream;
     unsigned tried; /* How many members were asked. */
     unsigned next;  /* The member to ask next. */
@@ -118,13 +118,12 @@ struct peers {
 
 /* peers.c */
 struct link *peers_find(const struct peers *peers, uint64_t node);
-/* Runs the idle handle once. */
+/* Makes the loop send waiting frames and go on with a fetch in its next turn. */
 void peers_wake(struct peers *peers);
 void peers_end_if_idle(struct peers *peers);
 
 /* link.c */
 void link_open(struct link *link);
-/* Sends waiting frames as long as the stream takes them. */
 void link_pump(struct link *link);
 void link_tick(struct link *link, uint64_t leader);
 void link_set_tls(struct link *link, struct tls_context *tls);

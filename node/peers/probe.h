@@ -1,5 +1,6 @@
-/* When the machine of a silent leader counts as dead (rule 35). It is pinged once in each tick. The
- * kernel of a process that is only busy or stopped still acknowledges that. Threads: any. */
+/* Decides when the machine of a silent leader counts as dead (rule 35 of
+ * docs/internals/consensus.md). The leader is pinged in each tick. If its process is only busy or
+ * stopped, its kernel still acknowledges the pings. Threads: any. */
 #ifndef NODE_PEERS_PROBE_H
 #define NODE_PEERS_PROBE_H
 
@@ -16,8 +17,8 @@ enum {
     PROBE_ROUND_TRIPS = 4,
 };
 
-/* Call it with each ping. *pings counts those without an acknowledgement. The wait is counted in
- * pings, so that a pause of this node is not taken for the other's silence. */
+/* Call it with each ping. *pings counts the unacknowledged pings. The wait is measured in pings,
+ * not in time, so that a pause of this node is not mistaken for silence of the leader. */
 static inline bool probe_finds_dead(unsigned *pings, struct rpc_liveness seen, uint64_t tick_ms)
 {
     uint64_t wait_ms = PROBE_WAIT_MS + PROBE_ROUND_TRIPS * seen.round_trip_us / US_IN_MS;

@@ -41,7 +41,7 @@ struct record *pull_records(const Zhurnal__Peer__V1__PullResponse *response)
     return records;
 }
 
-/* Notes for how long the bytes that came use up the rate. */
+/* Counts received bytes against the rate limit: due_ms moves by the time that they may take. */
 static void charge(struct peers *peers, size_t bytes)
 {
     uint64_t now = uv_now(peers->loop);

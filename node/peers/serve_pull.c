@@ -12,7 +12,6 @@ struct serving {
     uint64_t next, to;
     uint64_t to_term; /* 0: the request names none. */
     bool reading;
-    /* The result of a read. */
     struct record *records;
     size_t count;
     int status;

@@ -21,7 +21,7 @@ enum {
     DRAFT_SCHOOL = 2,
 };
 
-/* One write without an answer. It holds a reference to its call. */
+/* A write that has not been answered yet. It holds a reference to its call. */
 struct append {
     struct queued_write queued; /* Must be the first member: see append_go_on(). */
     struct service *service;
@@ -30,7 +30,7 @@ struct append {
     /* The client's principal, if another node has forwarded the write. In the call's memory. NULL:
      * a client has sent it here. */
     const Zhurnal__V1__Principal *forwarded;
-    uint64_t school; /* Used only in the list service->unchecked, like `next`. */
+    uint64_t school; /* The write's school. Set, like `next`, only in service->unchecked. */
     struct append *next;
 };
 
@@ -106,7 +106,6 @@ static void refuse(struct rpc_call *call, const struct verdict *verdict, const c
     buffer_deinit(&details);
 }
 
-/* Refuses a request in which a field is missing, or has a wrong value. */
 static void refuse_field(struct rpc_call *call, const struct group_answer *answer)
 {
     struct buffer details;
@@ -181,7 +180,7 @@ static uint64_t time_left(const struct append *append)
     return left < APPEND_FORWARD_MS ? left : APPEND_FORWARD_MS;
 }
 
-/* The principal includes the roles of a limited certificate, because a rule needs them. */
+/* Includes the roles that a limited certificate allows, because the validator checks them. */
 static Zhurnal__V1__Principal principal_of(const struct identity *identity)
 {
     Zhurnal__V1__Principal principal = access_principal(identity);
@@ -266,7 +265,6 @@ static bool is_over_quota(const struct append *append, const Zhurnal__V1__Princi
     return spent;
 }
 
-/* Submits a write that has left the write queue to the group. */
 static void submit(struct append *append)
 {
     const struct identity *identity = rpc_call_identity(append->call);
@@ -337,7 +335,8 @@ static void check_next_school(struct service *service)
     }
 }
 
-/* The first write continues even if the check has failed. The group then meets the same failure. */
+/* Submits the writes that waited for the check of their school's views. The first one goes on even
+ * if the check has failed: the group then meets the same failure. */
 static void on_school_checked(struct pool_job *job)
 {
     struct unchecked_writes *unchecked = unchecked_of(job);

@@ -21,8 +21,8 @@ void append_check_caller(struct rpc_call *call);
 /* raw is the encoded AppendRequest. It stays valid as long as the call's memory. */
 void append_take(struct service *service, struct rpc_call *call, struct bytes raw);
 
-/* The same for a write that another node passes on. It is recorded under the principal of the
- * request. If this node is not the leader, the call gets UNAVAILABLE. */
+/* Like append_take(), for a write that another node forwards. It is recorded under the principal of
+ * the request. If this node is not the leader, the call gets UNAVAILABLE. */
 void append_take_forwarded(struct service *service, struct rpc_call *call,
     const Zhurnal__Peer__V1__ForwardRequest *request);
 

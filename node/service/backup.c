@@ -26,7 +26,7 @@ struct backup_read {
     struct backup_head head;
     struct backup_digest digest;
     struct hash_check hashes;
-    bool is_comparing; /* The backup is incremental, and its digest is not yet compared. */
+    bool is_comparing; /* It is not known yet whether this increment continues the chain. */
     struct backup_writer writer; /* Its `log` is NULL until the backup has begun. */
     uint8_t *block;              /* NULL: none waits to be sent. */
     size_t size;
@@ -196,7 +196,7 @@ static int make_head(struct backup_read *backup, const struct journal_reader *re
     return STATUS_OK;
 }
 
-/* If the increment would not fit, the head becomes that of a full backup again. */
+/* Goes on checking that the increment continues the chain. If not, a full backup is sent. */
 static void compare_some(struct backup_read *backup, const struct journal_reader *reader)
 {
     struct backup_head *head = &backup->head;
@@ -314,7 +314,8 @@ static void start(struct read *read)
 {
     read->has_end = true; /* The first block chooses the last index. */
     read_use(read);
-    rpc_call_take_up(read->call);       /* The node may be rebuilding its views. */
+    /* Send the headers now: a rebuild of the views may delay the first block. */
+    rpc_call_take_up(read->call);
     if (rpc_call_is_open(read->call)) { /* Otherwise memory ran out, and the call has ended. */
         const uint64_t committed = group_status(read->service->group).driver.commit_index;
         const uint64_t stop = crash_note_stop();

@@ -19,7 +19,7 @@ struct backup_recipient backup_recipient_of(const struct service *service);
 /* Registers the calls of backup_copy.c. service_backup_register() calls it. */
 int backup_copy_register(struct service *service, struct rpc_server *server);
 
-/* Whether the caller may have a backup. STATUS_PRECONDITION: yes, but there is no recipient. */
+/* Whether the caller may have a backup. STATUS_PRECONDITION: yes, but no key to encrypt for. */
 int backup_check_caller(
     const struct service *service, const struct identity *identity, bool clear, struct error *err);
 
@@ -43,7 +43,7 @@ struct backup_digest {
 };
 
 struct backup_digest backup_digest_of(const struct backup_head *last);
-/* Does some milliseconds of the work. Call it until `index` is the last one of the head. */
+/* Extends the digest for some milliseconds. Repeat until digest->index is head->last_index. */
 int backup_digest_extend(struct backup_digest *digest, const struct backup_head *head,
     const struct journal_reader *reader, struct error *err);
 /* Call it when the digest is complete. STATUS_PRECONDITION: the backup would not fit the chain. */

@@ -9,7 +9,7 @@
 struct comparing {
     struct read read;
     struct backup_head present;
-    struct backup_digest digest; /* index 0: not begun. */
+    struct backup_digest digest; /* Computed in steps. Its index is 0 before the first. */
 };
 
 static int compare_some(struct read *read, const struct journal_reader *reader)

@@ -268,8 +268,9 @@ int callers_note_copy(struct callers *callers, const struct identity *copy,
 
 /* ---- senders of notifications ---- */
 
-/* A portal of all schools reports with one certificate, and has another for each school. Without
- * this check a portal of one school could delay the notifications of all others. */
+/* Whether a front end of this name has shown a certificate for the school. A portal of all schools
+ * reports with one certificate, and has another for each school. Without this check a portal of one
+ * school could claim to send the notifications of all others, and so delay them. */
 static bool is_certified(const struct callers *callers, const char *name, uint64_t school)
 {
     for (size_t i = 0; i < callers->count; i++) {
@@ -340,7 +341,7 @@ int callers_note_configured(struct callers *callers, const struct identity *iden
         return error_set(err, STATUS_INVALID,
             "the keys of a configuration must be shorter than %d bytes", CONFIG_KEYS_SIZE);
     }
-    if (identity->kind == IDENTITY_NODE) { /* The connections of nodes are not noted. */
+    if (identity->kind == IDENTITY_NODE) { /* Nodes are not noted on connecting, so note now. */
         struct certificate shown = {.identity = *identity};
         memcpy(shown.signed_sha256, identity->certificate_sha256, SHA256_SIZE);
         callers_note(callers, &shown, false, now_ms);

@@ -16,10 +16,10 @@ enum {
     CALLERS_REPORT_COUNTS_MAX = 145, /* The most counts in the report of one mailbox. */
     CALLERS_MAILBOXES_MAX = 32,
     CALLERS_REPORT_TEXT_SIZE = 300,  /* The limit for an address, and for each text of a probe. */
-    CALLERS_REPORT_FRESH_MS = 30000, /* A portal reports every ten seconds. */
+    CALLERS_REPORT_FRESH_MS = 30000, /* A report counts this long. Portals report every 10 s. */
 };
 
-/* Zeroed at first. */
+/* The list of known callers. Zeroed at first. */
 struct callers {
     Zhurnal__V1__CallerStatus *list[CALLERS_MAX]; /* Owned. */
     size_t count;
@@ -32,19 +32,18 @@ void callers_deinit(struct callers *callers);
 /* Notes that a connection with this certificate has begun (`present`) or ended. */
 void callers_note(
     struct callers *callers, const struct certificate *certificate, bool present, int64_t now_ms);
-/* Notes that this certificate was refused, because it has expired. */
 void callers_note_expired(
     struct callers *callers, const struct certificate *certificate, int64_t now_ms);
 /* Returns STATUS_INVALID with a sentence for a report above the limits. */
 int callers_note_report(struct callers *callers, const struct identity *portal,
     const Zhurnal__V1__PortalReport *report, int64_t now_ms, struct error *err);
 
-/* The same for an off-site backup copy. report may be NULL. */
+/* Stores the report of an off-site backup copy, like callers_note_report(). report may be NULL. */
 int callers_note_copy(struct callers *callers, const struct identity *copy,
     const Zhurnal__V1__CopyReport *report, int64_t now_ms, struct error *err);
 
-/* Whether a portal other than this one has just reported that it sends the school's notifications,
- * on all of these channels and without a pause. */
+/* Whether a portal other than `portal` has just reported that it sends the school's notifications,
+ * on all channels of `wanted` and without a pause. */
 bool callers_have_other_sender(const struct callers *callers, const struct identity *portal,
     const Zhurnal__V1__PortalSchool *wanted, int64_t now_ms);
 
@@ -67,7 +66,6 @@ int callers_note_configured(struct callers *callers, const struct identity *iden
 int callers_encode(const struct callers *callers, struct buffer *out);
 void callers_decode(struct callers *callers, struct bytes encoded);
 
-/* Describes a certificate. Both messages point into it. */
 void callers_describe(const struct certificate *certificate, Zhurnal__V1__CallerStatus *status,
     Zhurnal__V1__Principal *principal);
 

@@ -164,7 +164,7 @@ static void name_awaited(const struct answer *answer, const char *rest, char tex
     }
 }
 
-/* If data is lost, an uncertain end of the log is not mentioned as well. */
+/* Describes lost data or an uncertain end of the log. If there are both, only the loss. */
 static void fill_resync(struct answer *answer)
 {
     const struct driver_status *driver = &answer->status.driver;
@@ -383,7 +383,7 @@ static void on_status(struct rpc_call *call, const ProtobufCMessage *message, st
     if (!service_admits(service, call) || !epoch_admit(call, request->epoch)) {
         return;
     }
-    /* A caller that finds this node behind asks again, so apply the gathered entries now. */
+    /* Apply the entries that were held back: a caller that finds this node behind asks again. */
     (void)group_catch_up(service->group);
     /* Portals and backup copies need not know the other callers. An auditor of some schools would
      * learn of the other schools from the callers' names. */

@@ -17,7 +17,7 @@ struct filling {
     const struct signed_settings *settings;
     struct arena *arena;
     Zhurnal__V1__OrdersStatus *out;
-    const Zhurnal__Peer__V1__Membership *membership; /* NULL: none is known. */
+    const Zhurnal__Peer__V1__Membership *membership; /* The newest members. NULL: not known. */
     int64_t now_ms;
     bool has_old_portal;
 };
@@ -70,10 +70,11 @@ static bool is_paired_portal(const struct identity *identity)
         hex_parse_id(name + PREFIX_SIZE, &id);
 }
 
-/* A recovery or a restore leaves all other nodes behind, also those that joined after the backup.
- * So the log cannot name them, but their certificates are older than the epoch. That rests on a
- * clock. Pairing makes a member at once, so its certificates count whatever their age, and in
- * the first epoch too: a rehearsal may have signed them. */
+/* Whether this is the certificate of a node that a recovery or a restore has left out. The log
+ * cannot name all such nodes: some joined after the backup. So a non-member counts if its
+ * certificate is older than the epoch, which relies on a clock. Pairing makes a member at once, so
+ * its long-lived certificates count at any age, even in the first epoch: a rehearsal may have
+ * signed them. */
 static bool is_left_behind(
     const Zhurnal__Peer__V1__Membership *membership, const struct certificate *of_node)
 {
@@ -298,7 +299,7 @@ static void fill_settings(struct filling *f, const struct service *service, uint
         !settings_confirmed(f->settings, SETTINGS_PREFIX_MAIL, epoch);
 }
 
-/* Programs rely on `callers` having no node that only exchanges signed settings. */
+/* Nodes that only exchange signed settings go to `nodes`: programs expect none in `callers`. */
 static void fill_callers(
     struct filling *f, const struct callers *callers, Zhurnal__V1__StatusResponse *out)
 {
@@ -314,8 +315,8 @@ static void fill_callers(
     }
 }
 
-/* A backup copy counts until it is retired, because its disk outlives its certificate. So one that
- * has reported counts even without a certificate in the signed settings. */
+/* Lists the off-site backup copies. Each is listed until it is retired, as its disk outlives its
+ * certificate. So one that has reported is listed even without a certificate in the settings. */
 static void fill_copies(struct filling *f, const struct callers *callers)
 {
     Zhurnal__V1__OrdersStatus *out = f->out;
@@ -375,7 +376,7 @@ bool cluster_fill_signed_settings(
         f.membership = NULL;
     }
     signed_settings_digest(
-        f.settings, false, f.out->digest.data); /* Comparable with older nodes' digests. */
+        f.settings, false, f.out->digest.data); /* Omits limited certificates, as old nodes do. */
     f.has_old_portal = has_old_portal(&f, &settings_store->callers);
     check_signed_settings(&f);
     check_configuration(&f, service->config);

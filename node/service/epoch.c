@@ -10,8 +10,8 @@ uint64_t epoch_of(const struct service *service)
     return service->store->state.identity.epoch;
 }
 
-/* A reader that gets the index 0 discards all its data. So a node that will know more soon, or that
- * has the old data itself, sends the reader to another node. */
+/* Finds up to which index a reader of epoch `asked` may keep its data. With 0 it discards all. So a
+ * node that will know more soon, or has the old data itself, sends the reader to another node. */
 static int find_certain(
     const struct service *service, uint64_t asked, uint64_t *certain, struct error *err)
 {

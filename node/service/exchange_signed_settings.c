@@ -7,7 +7,7 @@
 
 enum {
     REQUEST_MAX = SETTINGS_EXCHANGE_BATCH * SIGNED_SETTING_ENCODED_MAX + SERVICE_QUERY_MAX,
-    ANSWER_ARENA = 1 << 20, /* For the list of all ids. */
+    ANSWER_ARENA = 1 << 20, /* Memory for the response, which may list the ids of all items. */
     TIME_MAX_MS = 30000,
 };
 
@@ -18,15 +18,15 @@ struct exchanging {
     struct rpc_call *call;
     struct arena arena;
     Zhurnal__V1__ExchangeOrdersResponse response;
-    uint64_t schools[CALLERS_REPORT_SCHOOLS_MAX]; /* For the response. */
+    uint64_t schools[CALLERS_REPORT_SCHOOLS_MAX]; /* Storage for response.has_other_sender. */
     struct alert_board_answer alerts;
-    /* Copies, because the answer may wait while other portals report. */
+    /* Copies of other portals' reports: those may be replaced while the answer waits. */
     Zhurnal__V1__MailboxReport mailboxes[CALLERS_MAILBOXES_MAX],
         *mailbox_list[CALLERS_MAILBOXES_MAX];
     uint32_t counts[CALLERS_MAILBOXES_MAX][CALLERS_REPORT_COUNTS_MAX];
 };
 
-/* The lineage may change while the answer waits. The cast is safe: it is only encoded. */
+/* Adds the epochs and members last, as they may change. The cast is safe: it is only encoded. */
 static void reply(struct exchanging *exchanging)
 {
     const struct service *service = rpc_call_context(exchanging->call);
@@ -123,7 +123,7 @@ static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRe
             name_mailboxes(service, request->portal->mailbox, exchanging);
         }
     }
-    /* The portal of one school must neither read the lines of `check` nor silence the alerts. */
+    /* Only a portal of all schools may read the findings of `check`, or silence the alerts. */
     if (status == STATUS_OK && request->portal != NULL && request->alerts != NULL &&
         caller->school_count == 0) {
         alert_board_exchange(&service->alerts, service->settings_store->settings, caller->name,

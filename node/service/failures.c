@@ -61,7 +61,8 @@ static void repeat_report(struct pool_job *job)
     read_for_node(failure->service, failure->clock_ms, ask_for_report, job);
 }
 
-/* No real file has a hash of zeros. After a crash this file is removed like any failed upload. */
+/* Writes a test file. Its hash of zeros is no real file's, so after a crash it is removed like any
+ * failed upload. */
 static void repeat_upload(struct pool_job *job)
 {
     struct failure *failure = (struct failure *)job;

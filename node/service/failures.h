@@ -14,10 +14,10 @@ enum { FAILURE_REQUEST_MAX = 512 };
 
 struct service;
 
-/* Zeroed at first. All fields but `shown` and `works` are private. */
+/* One kind of failed work. Zeroed at first. All fields but `shown` and `works` are private. */
 struct failure {
     struct pool_job job;
-    struct error shown; /* Its text is empty while the work succeeds. */
+    struct error shown; /* The error for Status. Its text is empty while the work succeeds. */
     struct service *service;
     const char *what;
     bool is_open, works;

@@ -47,7 +47,7 @@ static void read_take_front_ends(
     }
 }
 
-/* A portal checks cosignatures while nobody is signed in, so a front end need not name a person. */
+/* Admits a front end even without a person: a portal checks cosignatures with nobody signed in. */
 static void read_take_checkers(
     struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
@@ -88,7 +88,7 @@ static void read_take_backups(
 {
     struct error err;
     (void)encoded;
-    /* A member may ask for the administrator of its machine: it has the whole log anyway. */
+    /* Admit a member, which asks on behalf of its administrator: it has the whole log anyway. */
     if (rpc_call_identity(call) != NULL && rpc_call_identity(call)->kind == IDENTITY_NODE) {
         if (service_admits(rpc_call_context(call), call)) {
             read_answer(call, message);

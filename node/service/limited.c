@@ -39,7 +39,7 @@ static int refuse_unnamed(
         word, identity_limit_text(limit), caller->limits.lists[limit]);
 }
 
-/* The sentence does not advise a certificate without limits, which may lack this right too. */
+/* The message does not suggest an unlimited certificate, because that may be refused too. */
 static int refuse_closed(const char *word, struct error *err)
 {
     return error_set(err, STATUS_DENIED,
@@ -64,7 +64,7 @@ uint32_t limited_roles(const struct identity *caller)
     if (!identity_is_limited(caller)) {
         return 0;
     }
-    /* With this bit the set is not 0, even if this version knows none of the roles. */
+    /* This bit keeps the result from being 0 ("no limits"), even if no role is known here. */
     uint32_t roles = 1U << ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED;
     for (unsigned role = 1; limit_role_word(role) != NULL; role++) {
         roles |= identity_allows(caller, IDENTITY_ROLES, limit_role_word(role)) ? 1U << role : 0;
@@ -127,7 +127,7 @@ static int check_entry(
     const struct identity *caller, const struct submission *submission, struct error *err)
 {
     const Zhurnal__V1__Draft *draft = submission->draft;
-    /* With a session's id, the entry would be listed as one of that person's own browser. */
+    /* With a session's id, the entry would seem to come from the person's own browser. */
     if (submission->session != 0) {
         return error_set(err, STATUS_DENIED,
             "a limited certificate has no sessions: leave AppendRequest.session out");
@@ -150,7 +150,7 @@ int limited_check_append(
         status = check_entry(caller, &submission, err);
     }
     arena_reset(&arena);
-    /* A node that has only begun to apply its log is at this level too. */
+    /* A node that has only begun to apply its log is also at level 1, so another node may help. */
     if (status == STATUS_OK && level == 1) {
         return error_set(err, STATUS_UNAVAILABLE,
             "this node is at feature level 1, where no role is checked: use another node, or run "

@@ -29,7 +29,7 @@ struct replay {
     struct record *records;
     Zhurnal__V1__ReplayResponse *responses;
     size_t count, sent;
-    size_t size; /* Bytes of records. */
+    size_t size; /* The size of `records`, in bytes. */
 };
 
 static void drop_piece(struct replay *replay)
@@ -54,14 +54,15 @@ static bool names_kind(const Zhurnal__V1__ReplayRequest *request, enum record_ki
     return request->n_kinds == 0 && kind == RECORD_COMMAND;
 }
 
-/* A program that knows nothing of erasure must still get every entry with its marks. */
+/* An erased record is sent as a command, unless the request lists its kind. So a program that knows
+ * nothing of erasure still gets every entry with its marks. */
 static enum record_kind kind_to_send(
     const Zhurnal__V1__ReplayRequest *request, enum record_kind kind)
 {
     return kind == RECORD_ERASED && !names_kind(request, kind) ? RECORD_COMMAND : kind;
 }
 
-/* Only commands belong to a school. */
+/* Only records that hold an entry (commands) belong to a school. */
 static bool wants_school(
     const Zhurnal__V1__ReplayRequest *request, bool is_command, const struct verdict *verdict)
 {
@@ -117,7 +118,7 @@ static int list_parts(struct bytes payload, const struct coverage_parts *covered
     return sealed != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-/* A record in a form that no node writes is sent as it is, so that an auditor sees the change. */
+/* Leaves blocked texts out. A malformed record is sent as it is, so that an auditor sees it. */
 static int withhold(const struct record *record, struct coverage_parts *covered,
     struct arena *arena, Zhurnal__V1__ReplayResponse *response)
 {
@@ -230,7 +231,6 @@ static int read_record(
         : STATUS_OK;
 }
 
-/* Reads the verdicts of count records, or of fewer if they fill the piece. */
 static int read_records(struct replay *replay, const struct journal_reader *reader, size_t count)
 {
     struct arena *arena = &replay->read.arena;
@@ -247,7 +247,7 @@ static int read_records(struct replay *replay, const struct journal_reader *read
     return status;
 }
 
-/* Whether the schools' index can be used. It lacks undecodable records, which school 0 gets too. */
+/* Whether the index by school can be used. It lacks the undecodable records that school 0 gets. */
 static bool has_index(const Zhurnal__V1__ReplayRequest *request)
 {
     for (size_t i = 0; i < request->n_schools; i++) {

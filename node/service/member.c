@@ -76,7 +76,7 @@ static void refuse_as_follower(const struct service *service, struct rpc_call *c
     rpc_call_fail(call, &err);
 }
 
-/* The change is certain if it was applied in the term in which it was appended. */
+/* If the term has changed since the change was appended, another record may have its index. */
 static void on_applied(struct group_watch *watch, bool stopped)
 {
     struct changing *changing = (void *)((char *)watch - offsetof(struct changing, watch));

@@ -9,7 +9,6 @@
 
 enum { METRICS_CODES = GRPC_UNAUTHENTICATED + 1 };
 
-/* How often calls of one method ended with each status. */
 struct metrics_method {
     const char *path;
     uint64_t calls[METRICS_CODES];
@@ -23,10 +22,10 @@ struct metrics {
     struct metrics_method methods[RPC_METHODS_MAX];
     unsigned method_count;
     uint64_t refused_connections;
-    uint64_t limits_reached; /* See rpc_server_options.on_limit. */
+    uint64_t limits_reached; /* How often a caller was logged for reaching one of its limits. */
 };
 
-/* path is static. */
+/* Counts one finished call. `path` must be a static string. */
 void metrics_count_call(struct metrics *metrics, const char *path, enum grpc_code code);
 
 /* The caller frees the text. NULL: out of memory. */

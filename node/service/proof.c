@@ -89,8 +89,8 @@ static size_t count_cosigners(const struct cosignatures *all, const struct check
     return count;
 }
 
-/* Gives the receipt its checkpoint, and the proof that leads to it. The node signs that checkpoint
- * anew, so it takes only one of its own epoch whose root its tree had. */
+/* Gives the receipt a checkpoint, and the proof that its entry is in it. The node signs the
+ * checkpoint anew, so it takes a cosigned one only if its epoch and root are those of this node. */
 static int prove_entry(struct proof_read *own, const struct journal_reader *reader)
 {
     struct receipt *receipt = &own->receipt;

@@ -15,19 +15,18 @@ enum {
     /* The allowance grows back at this rate. At 5 GiB a day, operators see the disks fill up. */
     RATE_LIMIT_BYTES_PER_S = 64 << 10,
     RATE_LIMIT_CALLERS =
-        64, /* Callers that recently wrote faster than that. Others are not counted. */
+        64, /* The most callers tracked: those that recently wrote faster than that rate. */
 };
 
 struct rate_limits {
     struct rate_limit {
         uint64_t caller; /* The first bytes of the certificate's hash. */
-        uint64_t bytes;  /* Recorded and not regained yet, at at_ms. 0: this slot is free. */
+        uint64_t bytes;  /* The part of the allowance in use at at_ms. 0: this slot is free. */
         uint64_t at_ms;
         uint64_t reported_ms; /* When a refusal was last logged. 0: never. */
     } each[RATE_LIMIT_CALLERS];
 };
 
-/* Counts what was recorded for the caller. */
 void rate_limit_note(
     struct rate_limits *rate_limits, uint64_t caller, size_t bytes, uint64_t now_ms);
 

@@ -19,7 +19,7 @@
 
 enum {
     READ_ARENA_LIMIT = READING_ARENA_LIMIT,
-    READ_MAX_MS = 300000, /* Long enough for a slow client. It ends a wait for min_index. */
+    READ_MAX_MS = 300000, /* A read's time limit, with its wait for min_index or a slow client. */
     READ_TURN_MS = 100,
 };
 
@@ -27,7 +27,7 @@ enum {
 
 struct read_method {
     struct rpc_method rpc;
-    struct reading_call reading; /* Runs on the pool. */
+    struct reading_call reading; /* The function that reads. It runs on the pool. */
 };
 
 /* `take` checks the caller, and calls read_answer(). The reply must have the field index. */
@@ -79,25 +79,24 @@ struct read_hooks {
 /* The first member of the structure that a call needs. It is freed when the call is over and
  * nothing uses it. */
 struct read {
-    struct pool_job job; /* Private, up to status. */
+    struct pool_job job; /* This field and the next ones, up to `status`, are private. */
     struct group_watch watch;
     const struct read_hooks *hooks;
     LIST_ENTRY(read) open; /* For calls that stay open: in one of the service's lists. */
     unsigned users;
     int64_t now_ms;    /* The time on which the nodes agree. */
-    int64_t unsure_ms; /* group_untrusted_ms() of now_ms. */
-    uint64_t fresh;    /* Its data has all that was acknowledged before this stamp. 0: unknown. */
+    int64_t unsure_ms; /* How far now_ms is ahead of the trusted time: group_untrusted_ms(). */
+    uint64_t fresh;    /* The data has all writes acknowledged before this time. 0: unknown. */
     /* These fields are used while the read waits in read_start(). */
     void (*start)(struct read *read);
     LIST_ENTRY(read) waiting;
     struct fresh_wish wish;
-    uint64_t promised; /* What fresh will be when watch.index is applied. 0: not known yet. */
-    uint64_t gathered; /* From group_catch_up(). */
+    uint64_t promised; /* The value of `fresh` once watch.index is applied. 0: not known yet. */
+    uint64_t gathered; /* The index to wait for, from group_catch_up(). 0: none. */
     bool running;
     int status;
     /* The functions of struct read_hooks may use the fields below. */
-    bool
-        has_end; /* Set it when the last index to send is chosen: later runs bring nothing newer. */
+    bool has_end; /* Set it once the last index to send is fixed, so that no newer data comes. */
     struct service *service;
     struct rpc_call *call;
     /* A copy for the pool: the connection may be closed while the function runs. */
@@ -106,7 +105,7 @@ struct read {
     struct arena arena;
     struct error err;
     /* For the access log, where the request does not say enough. `run` may set them. */
-    const struct read_objects *objects; /* In the arena. */
+    const struct read_objects *objects; /* Whose data was read. In the arena. */
     uint64_t school;
 };
 
@@ -115,7 +114,7 @@ struct read {
 void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
     const struct read_hooks *hooks, size_t size);
 
-/* Makes the read use the threads of this caller of the pool, and not those of its certificate. */
+/* Makes `caller`, not the certificate, the pool_job.caller whose limit of threads the read uses. */
 void read_count_as(struct read *read, const void *caller);
 
 /* A callback for struct query: whether the call is still open. arg is the read. On the pool. */
@@ -131,7 +130,7 @@ int read_check_room(
  * may be freed when this returns. Call it after read_begin(), and use no index of this node
  * before start. */
 void read_start(struct read *read, void (*start)(struct read *read));
-/* Like read_start(), but with this age in place of the header's. */
+/* Like read_start(), but max_age_ms replaces the call's header zhurnal-max-age-ms. */
 void read_start_within(struct read *read, uint64_t max_age_ms, void (*start)(struct read *read));
 
 /* Calls hooks->run when this node has applied index. Do not call it again while read_is_busy(). */
@@ -154,8 +153,8 @@ void read_on_done(struct rpc_call *call);
 
 /* ---- the age of the data: read_age.c ---- */
 
-/* The views that hooks->run saw last have all that was acknowledged this many ms ago. With has_end,
- * this is true of the log up to that end. RPC_AGE_UNKNOWN: no leader has confirmed any. */
+/* The data's age: the views that hooks->run saw last have all writes acknowledged this many ms ago.
+ * With has_end, so does the log up to that end. RPC_AGE_UNKNOWN: no leader confirmed any. */
 uint64_t read_age_ms(const struct read *read);
 
 /* Lets waiting reads continue, or refuses them. Call it in each turn, after the group's turn. If it

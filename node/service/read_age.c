@@ -70,7 +70,7 @@ void read_end_wait(struct read *read)
     group_unwatch(&read->watch);
 }
 
-/* Starts the read, unless it still waits for gathered entries to be applied. */
+/* Starts the read, unless it still waits for entries that the follower has held back. */
 static void go_on(
     struct read *read, const struct fresh_node *node, const struct group_status *group)
 {
@@ -88,11 +88,11 @@ static void go_on(
 static bool step(struct read *read, const struct fresh_node *node, const struct group_status *group)
 {
     enum fresh_step next = fresh_step(node, read->wish);
-    /* The first confirmation is kept: on a busy node the newest may never be applied yet. */
+    /* Keep to the leader's first confirmed index: a busy node may never reach the newest one. */
     if (next == FRESH_APPLY && read->promised == 0) {
         read->promised = node->fresh.stamp;
         read->watch.index = node->fresh.index;
-        group_watch(read->service->group, &read->watch); /* So a follower applies at once. */
+        group_watch(read->service->group, &read->watch); /* Makes a follower apply without delay. */
     }
     if (read->promised != 0 && read->watch.index <= group->applied.index) {
         read->fresh = read->promised;

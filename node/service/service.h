@@ -51,7 +51,7 @@ enum {
     SERVICE_WATCHES_MAX = 400,
     SERVICE_SHARE = 4,
     /* The largest message between nodes. An entry is larger than the client's request, because the
-     * leader adds its stamp and salts. */
+     * leader adds fields such as the time and the principal, and salts. */
     SERVICE_MESSAGE_MAX = 3 << 20,
     /* The largest request of a call that reads: ids, numbers and short lists. */
     SERVICE_QUERY_MAX = 64 << 10,
@@ -65,10 +65,12 @@ static_assert(SUBMISSION_REQUEST_MAX + SUBMISSION_PARTS_MAX * SERVICE_PART_OVERH
 
 /* What Status and the metrics say about the files of homework. node/files/ counts them. */
 struct file_counts {
-    bool compared; /* The fields up to backup_failure mean the same as in zhurnal.v1.FilesStatus. */
+    /* The copies were compared with the log. zhurnal.v1.FilesStatus explains this field, and those
+     * up to backup_failure. */
+    bool compared;
     size_t missing, unfetched, backup_missing;
     struct error failure, backup_failure;
-    uint64_t uploads, repaired, removed; /* Since the start. */
+    uint64_t uploads, repaired, removed; /* Counts of files since the node started. */
     /* No file that was erased up to this index is left here, or beside the backups. */
     uint64_t erased_index;
 };
@@ -76,14 +78,14 @@ struct file_counts {
 /* What Status and the metrics say about the access log. node/access_log/ counts them. */
 struct read_counts {
     uint64_t lost;             /* Reads since the start that could not be recorded. */
-    struct error failure;      /* Why lines cannot be written now. */
-    struct error keep_failure; /* Why the last round could not copy or index them. */
+    struct error failure;      /* Why the access log cannot be written now. */
+    struct error keep_failure; /* Why the access log could not be copied or indexed last time. */
 };
 
 /* Writes that wait until the views of their school are checked after a start (append.c). */
 struct unchecked_writes {
     struct pool_job job;
-    uint64_t school; /* The school that the job checks. */
+    uint64_t school; /* The school whose views `job` checks. */
     bool is_checking;
     struct append *first; /* The writes, in the order in which they came. */
 };
@@ -106,27 +108,27 @@ struct service {
     uint64_t started_ms; /* The time of uv_now() at the start. */
     struct settings_store *settings_store;
     struct certificate certificate, authority; /* The certificates that the node uses now. */
-    bool is_read_only;                         /* See struct group_options. */
+    bool is_read_only; /* The node is a read-only restore of an old state, and takes no writes. */
     uint64_t portal_asked_ms; /* The time of uv_now() when a portal last reported. 0: never. */
-    bool needs_restart;   /* The setting `links` is not the one with which the node has started. */
-    bool needs_attention; /* zhurnalctl check would not say OK. */
+    bool needs_restart;       /* The setting `links` has changed since the start of the node. */
+    bool needs_attention;     /* zhurnalctl check would not say OK. */
     struct alert_board alerts;
     uint64_t slowest_flush_ms; /* In the last 5 to 10 minutes. */
-    struct pool_stuck stuck;   /* A job of the pool, or apply, that does not return. */
+    struct pool_stuck stuck;   /* A job of the pool that hangs, or the applying of entries. */
     struct disk_space disk;
     char disk_clear[DISK_CRYPT_TEXT_SIZE]; /* Why the disk does not seem encrypted. Empty: it is. */
     uint64_t damaged_index;                /* This record of the log cannot be read. 0: all can. */
-    uint64_t repaired;          /* How often damaged records were copied from another member. */
-    int64_t compared_ms;        /* As in struct log_check. */
+    uint64_t repaired;   /* How often damaged records were copied from another member. */
+    int64_t compared_ms; /* When the last complete check of the log's hashes began. 0: never. */
     uint64_t repaired_records;  /* Repaired records in the log, also from before the start. */
     int64_t backup_every_ms;    /* 0: the node makes no backups by itself. */
-    int64_t backup_ms;          /* When it made the newest one. 0: there is none. */
+    int64_t backup_ms;          /* When the node made its newest backup. 0: there is none. */
     const char *backup_failure; /* Why the last attempt failed. Empty or NULL: it did not. */
     /* Backups are encrypted for this key. NULL: for nobody. It may change, so other threads need a
      * copy. */
     const uint8_t *backup_recipient;
     const struct backup_findings *backup_findings; /* May be NULL. */
-    unsigned clear_backups; /* How many in the directory are not encrypted. */
+    unsigned clear_backups; /* How many backups in the backup directory are not encrypted. */
     size_t forwards;        /* Writes that were passed to the leader and have no answer yet. */
     struct read_list replays, watches;
     uint64_t watched_index, watched_ms;    /* Index and time of the last check of the watches. */

@@ -214,7 +214,7 @@ void settings_store_note_expired(
     struct settings_store *settings_store, const struct identity *identity)
 {
     int64_t now_ms = wall_clock_ms();
-    /* If the node has never seen the certificate, it knows only that its end has passed. */
+    /* If the certificate is unknown here, so is its expiry date. The present time stands for it. */
     struct certificate shown = {.identity = *identity, .not_after_s = now_ms / MS_IN_S};
     memcpy(shown.signed_sha256, identity->certificate_sha256, SHA256_SIZE);
     for (size_t i = 0; i < signed_settings_count(settings_store->settings); i++) {

@@ -12,7 +12,7 @@
 #include "node/threads/pool.h"
 #include "rpc/cluster/signed_settings/signed_settings.h"
 
-/* Waits until the present set is saved, or until that has failed. The caller owns the memory. */
+/* Waits until the present signed items are saved, or that has failed. The caller owns it. */
 struct settings_store_wait {
     void (*done)(struct settings_store_wait *wait);
     size_t count; /* Private, like the next field. */
@@ -23,7 +23,7 @@ struct settings_store_wait {
 struct settings_store {
     struct signed_settings *settings;
     struct callers callers;
-    struct error failure; /* Why `orders` cannot be written. Its text is empty if it can. */
+    struct error failure; /* Why the signed settings cannot be saved. Empty text: they can. */
 
     /* Private. */
     char signed_settings_path[DIRECTORY_PATH_SIZE], callers_path[DIRECTORY_PATH_SIZE];
@@ -57,7 +57,6 @@ void settings_store_unwait(struct settings_store_wait *wait);
 /* A connection with this certificate (DER) has begun or ended. Adds it to the signed settings. */
 void settings_store_note_caller(
     struct settings_store *settings_store, struct bytes certificate, bool present);
-/* Notes that this certificate was refused, because it has expired. */
 void settings_store_note_expired(
     struct settings_store *settings_store, const struct identity *identity);
 

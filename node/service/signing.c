@@ -92,8 +92,8 @@ static bool has_already(const struct signing *signing, const struct log_keys *ke
     return has;
 }
 
-/* An old copy of the authority's directory does not list the present key. It must not bring back a
- * key that was stolen, nor make the node forget the key of its checkpoints so far. */
+/* Refuses a key from an old copy of the CA's directory, which does not list the present key. That
+ * could bring back a stolen key, or make the node forget the key of its checkpoints so far. */
 static int check_key(const struct signing *signing, const struct log_keys *key, struct error *err)
 {
     if (signing->is_saving) {

@@ -11,7 +11,7 @@
 #include "node/common/config.h"
 #include "rpc/certs/log_key.h"
 
-/* Zeroed at first. */
+/* The node's key for signing checkpoints. Zeroed at first. */
 struct signing {
     bool has_key;
     struct log_keys key;

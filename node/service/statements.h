@@ -33,7 +33,7 @@ struct statement_note {
 /* All that one witness has said about one school. */
 struct statement {
     uint64_t school;
-    struct note_key key; /* It has the name of the witness's certificate. */
+    struct note_key key; /* The witness's key. Its name is that of the witness's certificate. */
     struct statement_note cosigned, alarm;
 };
 
@@ -59,9 +59,10 @@ void statements_close(struct statements *statements);
 int statement_read(const struct statements *statements, const char *key, const char *note,
     struct statement *statement, struct error *err);
 
-/* Takes the place of a statement from statement_read(), and completes the statement with what the
- * place has. The caller then saves it, and calls statement_end(). Returns STATUS_PRECONDITION if
- * the place has a newer one, STATUS_FULL beyond the limits, STATUS_BUSY or STATUS_NO_MEMORY. */
+/* Reserves the stored statement of the same school and witness (*place), and completes the new one,
+ * from statement_read(), with it. The caller then saves it, and calls statement_end(). Fails with
+ * STATUS_PRECONDITION if the stored one is newer, STATUS_FULL beyond the limits, STATUS_BUSY or
+ * STATUS_NO_MEMORY. */
 int statement_begin(struct statements *statements, const struct signed_settings *settings,
     struct statement *statement, struct statement_place **place, struct error *err);
 /* Writes and flushes the statement's file. Any thread may call it. */

@@ -12,13 +12,13 @@
 struct totals_read {
     struct read read;
     enum { CHECKING, COUNTING, ANSWERING } step;
-    TAILQ_ENTRY(totals_read) link; /* In the queue from the step COUNTING on. */
-    uint64_t until_ms;             /* The end of its turn, by uv_now(). */
+    TAILQ_ENTRY(totals_read) link; /* In totals_service.queue, once `step` is COUNTING. */
+    uint64_t until_ms;             /* When this caller must let the next one count, by uv_now(). */
     struct totals_call call;
     struct bytes reply; /* Encoded; in the arena. */
 };
 
-/* Only the jobs of the first caller in the queue use `totals`. */
+/* The callers of GetTotals. Only the jobs of the first one in the queue use `totals`. */
 struct totals_service {
     TAILQ_HEAD(, totals_read) queue;
     struct totals totals;
@@ -40,7 +40,7 @@ static int run_step(struct read *read, const struct journal_reader *reader)
         : STATUS_NO_MEMORY;
 }
 
-/* The turn ends with the answer, and not when a slow client has taken it. */
+/* The next caller may count as soon as this one is answered, even if this client reads slowly. */
 static void leave_queue(struct read *read)
 {
     struct totals_read *own = (struct totals_read *)read;
@@ -64,7 +64,7 @@ static void step_done(struct read *read)
     struct totals_service *all = read->service->totals;
     const uint64_t now_ms = uv_now(read->service->loop);
     if (own->step == CHECKING) {
-        /* The time in the queue counts, so that many callers do not run into their deadlines. */
+        /* The time limit includes the wait in the queue, so that no call misses its deadline. */
         own->until_ms = now_ms + TOTALS_TURN_MS;
         own->step = COUNTING;
         TAILQ_INSERT_TAIL(&all->queue, own, link);

@@ -13,7 +13,7 @@ enum { PROGRESS_MS = 5000, TURN_MS = 250 };
 
 struct news {
     Zhurnal__V1__WatchChangesResponse response;
-    const struct read_objects *objects; /* Whose data it is about. NULL for WatchSchool. */
+    const struct read_objects *objects; /* Whose data the response shows. NULL for WatchSchool. */
 };
 
 struct watch {
@@ -141,7 +141,7 @@ static void read_news(struct watch *watch, const struct group_status *group)
     }
     send_progress(watch, applied);
     if (rpc_call_is_open(read->call) && (has_news || group->parked != STATUS_OK)) {
-        read_at(read, has_news ? applied : applied + 1); /* A paused node refuses this. */
+        read_at(read, has_news ? applied : applied + 1); /* On a paused node this ends the call. */
     }
 }
 

@@ -14,11 +14,11 @@ enum {
     /* The most writes of one caller that are under way. With more, a write leaves the processor's
      * cache between one step and the next, and all take longer. */
     QUEUE_WRITES_MAX = 256,
-    QUEUE_ALONE_BYTES = 2 << 20,   /* The same in bytes. A single write may be larger. */
-    QUEUE_SHARED_BYTES = 16 << 10, /* The limit while others write too: 1 to 3 ms of work. */
-    QUEUE_SHARED_MS = 1000,        /* How long that limit lasts after another caller's write. */
-    QUEUE_WRITE = 512,             /* Bytes that are counted for a write in addition to its own. */
-    QUEUE_CALLERS = 256,           /* If more callers write at the same time, some share a slot. */
+    QUEUE_ALONE_BYTES = 2 << 20, /* The most bytes of a caller under way. One write may be more. */
+    QUEUE_SHARED_BYTES = 16 << 10, /* A caller's limit while others write too: 1 to 3 ms of work. */
+    QUEUE_SHARED_MS = 1000, /* How long QUEUE_SHARED_BYTES holds after another caller's write. */
+    QUEUE_WRITE = 512,      /* Bytes that are counted for a write in addition to its own. */
+    QUEUE_CALLERS = 256,    /* If more callers write at the same time, some share a slot. */
 };
 
 struct queue_caller;

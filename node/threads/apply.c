@@ -66,7 +66,7 @@ static bool takes_large_pieces(struct journal *journal)
     return views_are_flushed(&journal->views) && !views_have_little_room(&journal->views);
 }
 
-/* Whether the piece may take one more record. *until_ms is 0 until it outgrows the usual room. */
+/* Whether the transaction may take another record. *until_ms is 0 below APPLY_PIECE_ROOM. */
 static bool has_room(struct apply_validated *validated, uint64_t *until_ms)
 {
     if (validated->txn.takes < APPLY_PIECE_ROOM) {
@@ -195,11 +195,11 @@ enum settled { NOT_YET, COMMITTED, CALLED_OFF };
 struct applier {
     struct worker worker;
     struct applier_options options;
-    /* Only for the thread. Its journal is NULL unless records are being validated early. */
+    /* Only for the thread. Its `journal` is set only while uncommitted records are validated. */
     struct apply_validated validated;
     /* Both threads use these fields, under the worker's lock. */
     uint64_t from, to;          /* `from` is 0 if there is nothing to do. */
-    const struct record *early; /* Borrowed. NULL: the records are in the log. */
+    const struct record *early; /* Uncommitted records, borrowed. NULL: read them from the log. */
     enum settled settled;
     bool finished;
     /* The pieces are used in turn: `done` may read one while the thread fills the next. */

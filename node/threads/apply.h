@@ -24,11 +24,14 @@
 
 enum {
     APPLY_PIECE_BYTES = 1 << 20,
-    /* With more entries of the usual size, a piece would exceed its room, and read them in vain. */
+    /* Records per transaction. More would usually exceed APPLY_PIECE_ROOM, and be read in vain. */
     APPLY_PIECE_RECORDS = 200,
-    APPLY_PIECE_ROOM = VIEWS_AHEAD / 2, /* Limits txn.takes. Only the last entry may exceed it. */
-    /* A flush writes each changed page again. So flushed views take pieces with this many times the
-     * records and the room, and with more bytes. Such a piece also has a time limit. */
+    /* The most bytes by which one transaction may extend the views' file (txn.takes). Only its last
+     * entry may exceed this. */
+    APPLY_PIECE_ROOM = VIEWS_AHEAD / 2,
+    /* A flush writes each changed page again. So while the views are flushed, a transaction may
+     * have this many times the records and the room, and more bytes. It then also has a time
+     * limit. */
     APPLY_FLUSHED_TIMES = 20,
     APPLY_FLUSHED_BYTES = 12 << 20,
     APPLY_FLUSHED_MS = 1000,
@@ -42,16 +45,16 @@ struct apply_result {
     uint64_t index;
     uint64_t school;
     uint8_t entry_id[ENTRY_ID_SIZE]; /* Zeros if the payload cannot be decoded. */
-    int64_t recorded_at_ms;          /* If it cannot, the time of the entry before. */
+    int64_t recorded_at_ms; /* If the payload cannot be decoded: the previous entry's time. */
     struct verdict verdict;
 };
 
 struct apply_piece {
     uint64_t upto; /* The last index that the views have applied. */
-    /* A failure is final, unless apply_parks(). */
+    /* After a failure apply cannot go on, unless apply_parks(status) says that it only pauses. */
     int status;
     bool log_failed;    /* status is about the log: it cannot be read at upto + 1. */
-    bool has_settings;  /* Its last entry has an OrderRecorded. */
+    bool has_settings;  /* The last entry has a signed cluster setting (OrderRecorded). */
     uint64_t commit_ms; /* How long the commit of the views took. */
     struct apply_result *results;
     size_t count;
@@ -90,7 +93,7 @@ struct applier;
 /* Called on the loop with the result of apply_run(). piece is valid until it returns. */
 typedef void (*applier_done_cb)(void *arg, const struct apply_piece *piece, int status);
 
-/* Several threads may take turns with a journal. */
+/* Several appliers, each with its own thread, may share a journal if one works at a time. */
 struct applier_options {
     enum pace pace;
     struct journal *journal;
@@ -102,9 +105,9 @@ int applier_start(struct applier **applier, uv_loop_t *loop, const struct applie
 /* Gives the next range to the thread. All appliers of a journal together may have only one range at
  * a time, so wait for `done` first. */
 void applier_give(struct applier *applier, uint64_t from, uint64_t to);
-/* The same for records that are not committed yet. Their validation begins at applier_wake().
- * applier_settle() then says whether they are committed, and `done` follows. The records are
- * borrowed until then. */
+/* Like applier_give(), for records that are not committed yet. Their validation begins at
+ * applier_wake(). applier_settle() then says whether they are committed, and `done` follows. The
+ * records are borrowed until then. */
 void applier_give_early(struct applier *applier, const struct record *records, size_t count);
 void applier_wake(struct applier *applier);
 void applier_settle(struct applier *applier, bool committed);

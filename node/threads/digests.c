@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-/* Whether index is among the two newest multiples of any step. */
+/* Whether index is one of the two newest multiples of 16, of 256, of 4,096 or of 65,536. */
 static bool is_kept(uint64_t index, uint64_t newest)
 {
     uint64_t step = DIGESTS_STEP;

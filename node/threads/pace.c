@@ -35,7 +35,7 @@ struct patient_work {
     void (*work)(void *arg);
     void *arg;
     _Atomic pid_t thread; /* 0: it has not begun yet. */
-    int ended;            /* An eventfd. */
+    int ended;            /* An eventfd that signals the end of the work. */
 };
 
 static void run_patient(void *arg)
@@ -59,7 +59,7 @@ static void await_patient(const struct patient_work *patient, uint64_t until_ms)
     }
 }
 
-/* The work gets a new thread, because without the privilege the caller would stay patient. */
+/* The work gets its own thread: without a privilege, the caller could not regain its priority. */
 void pace_patiently(uint64_t until_ms, void (*work)(void *arg), void *arg)
 {
     struct patient_work patient = {.work = work, .arg = arg};

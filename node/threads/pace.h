@@ -19,17 +19,17 @@ enum pace {
 enum {
     PACE_TURN_NS = 100000,
     PACE_LONG_TURN_NS = 20000000,
-    /* Beside a busy thread, a patient one still gets a tenth of the time. It may hold a lock, or
-     * somebody may have begun to wait for its work. */
+    /* The nice value of a low-priority thread. It still gets a tenth of the time beside a busy
+     * thread, because it may hold a lock, or somebody may have begun to wait for its work. */
     PACE_NICE = 10,
 };
 
 /* Sets the pace of the calling thread. */
 void pace_thread(enum pace pace);
 
-/* Runs `work`, and waits for it. It is patient until steady_clock_ms() reaches until_ms, so it must
- * take no lock that others need. Work that has begun by then gets the caller's priority, if the
- * process has that privilege: deploy/zhurnald.service gives it. */
+/* Runs `work`, and waits for it. The work has a low priority until steady_clock_ms() reaches
+ * until_ms, so it must take no lock that others need. Work that has begun by then gets the caller's
+ * priority, if the process has that privilege: deploy/zhurnald.service gives it. */
 void pace_patiently(uint64_t until_ms, void (*work)(void *arg), void *arg);
 
 #endif

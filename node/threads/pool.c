@@ -32,7 +32,7 @@ static void on_run(uv_work_t *work)
     struct crash_work optional;
     pool_name_thread(job);
     if (job->is_optional) {
-        (void)crash_note_begin(&optional, job->kind, 0, NULL); /* The job's owner has checked. */
+        (void)crash_note_begin(&optional, job->kind, 0, NULL); /* The owner checked the crashes. */
         job->run(job);
         crash_note_end(&optional);
     } else {

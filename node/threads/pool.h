@@ -24,20 +24,20 @@ enum {
     POOL_CALLERS_MAX = 6, /* The most threads that all callers use together. */
     POOL_QUICK_MAX = 2,   /* Further threads for quick jobs, one of each caller at a time. */
     POOL_REPORTS_MAX = 2, /* Further threads for reports. */
-    /* The last two are for the node's own reads and for lookups of names. */
+    /* The 2 extra threads are for the node's own reads, and for lookups of host names. */
     POOL_THREADS = POOL_CALLERS_MAX + POOL_QUICK_MAX + POOL_REPORTS_MAX + 2,
     POOL_STUCK_MS = 15000,
     POOL_CALL_STUCK_MS = 25000, /* The largest report computes for about ten seconds. */
     POOL_PATIENCE_MS = 5000,
 };
 
-/* Its address is the caller of all reports, and of all work on their tables. */
+/* Its address serves as pool_job.caller for all reports, and for all work on their tables. */
 extern const char pool_reports;
 
 struct pool_job;
 TAILQ_HEAD(pool_jobs, pool_job);
 
-/* A job waits only for jobs of its own lane. */
+/* The pool's queues ("lanes"). A job waits only for jobs of its own queue. */
 enum { POOL_OWN, POOL_CALLERS, POOL_QUICK, POOL_REPORTS, POOL_LANES };
 struct pool_lane {
     size_t active;                     /* Jobs that are on a thread. */
@@ -62,9 +62,9 @@ struct pool_job {
     bool is_optional;
     /* The job reads only a few rows, and a write may wait for it. So it overtakes slow jobs. */
     bool is_quick;
-    /* For pace_patiently(). The pool sets it when a report is first given. */
+    /* Until when a report has a low priority. The pool sets it when the job is first given. */
     uint64_t patient_until_ms;
-    struct pool *pool; /* Private, like the next fields. */
+    struct pool *pool; /* This field and all below it are private. */
     uint64_t started_ms;
     uv_work_t work;
     TAILQ_ENTRY(pool_job) link;

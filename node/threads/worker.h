@@ -28,7 +28,7 @@ struct worker {
     pthread_mutex_t mutex;
     pthread_cond_t wake;
     bool stopping;
-    bool tells; /* worker_tell() was called. */
+    bool tells; /* worker_tell() was called, and the loop must still be woken. */
     void (*stopped)(void *arg);
     void *stopped_arg;
 };

@@ -9,7 +9,7 @@
 
 /* ---- one batch ---- */
 
-/* The log keeps the newest stamp: only older releases read it, when they become the leader. */
+/* The newest entry's time. The log stores it only for older releases, which need it as leaders. */
 static int64_t newest_stamp(const struct log_write *change)
 {
     int64_t newest = 0;
@@ -73,7 +73,7 @@ struct writer {
     int told_full;
     /* Both threads use the fields below, under the worker's lock. */
     struct queue waiting, written;
-    int full, failed;  /* The reason, or STATUS_OK. */
+    int full, failed;  /* Why writing is paused (no space), and why it has failed; or STATUS_OK. */
     uint64_t began_ns; /* When the write under way began; 0: none is. */
     uint64_t slowest_ms;
     struct histogram durations;

@@ -11,7 +11,7 @@
 
 #include "node/service/service.h"
 
-/* Zeroed at first. Private. It must stay until the peers have stopped. */
+/* Zeroed at first. All fields are private. It must not be freed before the peers have stopped. */
 struct crash_check {
     const struct service *service;
     uint64_t index; /* The index about which the members were last asked. */

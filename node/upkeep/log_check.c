@@ -82,9 +82,9 @@ static void save_place(const struct log_check *check)
 
 /* ---- one piece ---- */
 
-/* Returns the first index that differs, or 0. Where a record is damaged, log_read_from() gives
- * those before it one by one. The views are read first, so that what they have applied is in the
- * log for good. */
+/* Checks the next records. Returns the first index whose hash differs, or 0. log_read_from() gives
+ * the records before a damaged one singly. The views are read before the log, so the records that
+ * they have applied are in the log and cannot change. */
 static uint64_t read_piece(struct log_check *check, struct txn *views)
 {
     struct journal *journal = &check->store->journal;
@@ -113,7 +113,7 @@ static uint64_t read_piece(struct log_check *check, struct txn *views)
     if (differs_at == 0 && !hash_check_end(&check->hashes, views, journal)) {
         differs_at = applied;
     }
-    if (found > 0 && check->next > applied + 1) { /* The views are being rebuilt. */
+    if (found > 0 && check->next > applied + 1) { /* Not compared: the views are being rebuilt. */
         check->began_ms = 0;
     }
     if (found == 0) { /* This was the end of the log. */
@@ -188,7 +188,7 @@ void log_check_poll(struct log_check *check, struct pool *pool, uint64_t now_ms)
         return;
     }
     check->reads = true;
-    /* A log that is being copied may still have entries that were never committed. */
+    /* Compare only a log without losses: one being copied may still have uncommitted entries. */
     check->compares = check->store->state.loss == STATE_WHOLE;
     check->job = (struct pool_job){.run = run, .done = done, .kind = WORK, .is_optional = true};
     pool_give(pool, &check->job);

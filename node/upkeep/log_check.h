@@ -27,7 +27,7 @@ struct log_check {
     uint64_t lost_index;    /* A record that is still not repaired after ten seconds. 0: none. */
     uint64_t repaired;      /* How many records were damaged, and were stored again. */
     int64_t compared_ms;    /* When the last round began that compared every record. 0: none has. */
-    uint64_t damaged_index; /* Private, like the next fields. It is tried again each second. */
+    uint64_t damaged_index; /* A record to reread each second. Private, like all fields below. */
     unsigned tries;
     uint64_t next_ms;
     bool reads, compares;
@@ -36,7 +36,7 @@ struct log_check {
     struct hash_check hashes;
     int status, status_again;
     uint64_t repaired_now;
-    int64_t began_ms; /* When this round began. 0: it has skipped something. */
+    int64_t began_ms; /* When this pass over the log began. 0: it did not compare every record. */
     int64_t compared_now_ms;
 };
 

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 
 enum {
-    PAUSE_MS = 100,   /* The least pause between rounds, even if signed items come faster. */
-    ASKED_MS = 60000, /* For how long after a portal's call the cluster is checked. */
+    PAUSE_MS = 100, /* The least pause before the members are called again for new signed items. */
+    ASKED_MS = 60000, /* The node keeps checking the cluster for this long after a portal's call. */
     CONFIRM_MS = 2000,
     CHECK_ARENA = 64 << 20,
 };
@@ -28,14 +28,15 @@ static bool is_well(struct patrol *patrol, struct health *health, struct arena *
                 buffer_bytes(&visit->status), arena, NULL);
         }
     }
-    /* The answers are of different moments, so nobody counts as behind for a few entries. */
+    /* The nodes answered at different moments, so 0 is passed as the index that all must have. */
     health_check(health, nodes, patrol->count, 0, wall_clock_ms());
     health_advise(health, nodes, patrol->count);
     return health->problems == 0 && health->line_count == 0;
 }
 
-/* A result is valid until the next round, which may be longer than an alert waits. So a worse one
- * counts only if an extra round confirms it, and the next round comes soon even with slow links. */
+/* Sets the result that alerts use. It stays until the next check, which may be longer than an alert
+ * waits. So a worse result counts only if an extra check confirms it, and the next check comes soon
+ * even with slow links. */
 static void pass_on(struct patrol *patrol, const struct health *health)
 {
     struct check_result result;
@@ -50,7 +51,7 @@ static void pass_on(struct patrol *patrol, const struct health *health)
     }
 }
 
-/* One bad round may be an election or a restart, of which a school's head need not be told. */
+/* A school's head is told only after two bad checks: one may be an election or a restart. */
 static void check_health(struct patrol *patrol)
 {
     struct arena arena;

@@ -19,8 +19,8 @@ struct patrol_visit {
     uint64_t node;
     char address[FOUNDING_ADDRESS_SIZE];
     struct settings_exchange exchange;
-    bool is_taken;        /* The last answer of the exchange was good. */
-    struct buffer status; /* Its encoded answer to Status. Empty: there is none. */
+    bool is_taken;        /* The member's last answer with signed settings was accepted. */
+    struct buffer status; /* The member's encoded answer to Status. Empty: there is none. */
 };
 
 /* Zeroed at first, except for service. It must stay until the peers have stopped. */
@@ -31,11 +31,11 @@ struct patrol {
     struct patrol_visit visits[DRIVER_MEMBERS_MAX];
     unsigned count, open_calls;
     bool checks_health, was_bad;
-    bool has_missed;   /* The last round has missed a member, or its result was worse. */
+    bool has_missed;   /* The last calls did not reach every member, or found worse health. */
     uint64_t began_ms; /* When the last regular round began. 0: there was none. */
     uint64_t pause_until_ms;
-    uint64_t confirm_ms; /* When an extra round checks again. 0: none is wanted. */
-    bool confirms;       /* The present round is that extra round. */
+    uint64_t confirm_ms; /* When an extra check confirms a worse result. 0: none is planned. */
+    bool confirms;       /* The running check is the extra one of confirm_ms. */
     size_t told_count;   /* The number of signed items when the last round began. */
 };
 

@@ -1,5 +1,5 @@
-/* Runs the rounds of journal/reports/rounds.h on the pool, and tells the service the schools' time
- * zone, which they need.
+/* Fills and renews the tables of reports on the pool (journal/reports/rounds.h). Also tells the
+ * service the schools' time zone, which that work needs.
  *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_REPORTS_UPKEEP_H
@@ -8,9 +8,9 @@
 #include "journal/reports/rounds.h"
 #include "node/service/service.h"
 
-/* Zeroed at first. */
+/* The state of the background work on the tables of reports. Zeroed at first. */
 struct reports_upkeep {
-    struct pool_job job; /* Private, like all fields but the next. */
+    struct pool_job job; /* Private, like all fields except `works`. */
     bool works;
     struct service *service;
     uint64_t next_ms;

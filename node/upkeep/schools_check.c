@@ -13,14 +13,15 @@ enum {
     PAUSE_MS = 1000,
     PAUSE_MAX_MS = 30000,
     REST_PER_WORK = 100,
-    /* After a start or a jump of the clocks, the portals get this time to take over the sending. */
+    /* A notification is reported after being overdue for this long. So after a start or a jump of
+     * the clocks, the portals have time to send it. */
     CONFIRM_MS = 5000,
 };
 
 struct checked_school {
     Zhurnal__V1__SchoolStatus status; /* Must be the first member. */
     uint64_t settled_index;
-    uint64_t overdue_since_ms; /* By the steady clock. 0: nothing is overdue. */
+    uint64_t overdue_since_ms; /* Since when a notification is overdue (steady clock). 0: none. */
 };
 
 static struct checked_school as_before(const struct schools_check *check, uint64_t id)
@@ -48,7 +49,7 @@ static void read_school(struct source *source, struct checked_school *school)
         protection_holds(&source->facts, deadlines_day_at(&source->facts, source->reader->now_ms));
 }
 
-/* Adds nothing for an id under which entries were only refused. False: out of memory. */
+/* Adds nothing if no school was ever registered under this id. False: out of memory. */
 static bool add_school(struct schools_check *check, struct source *source, size_t *room)
 {
     struct checked_schools *next = &check->both[!check->shown];

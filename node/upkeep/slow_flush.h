@@ -14,8 +14,8 @@ enum {
 
 struct slow_flush {
     uint64_t window_ms;     /* When the present window of five minutes began. */
-    uint64_t present, last; /* The slowest flush of the present window and of the last one. */
-    uint64_t unlogged;      /* The slowest flush since the last line. */
+    uint64_t present, last; /* The slowest flush, in ms, of this window and the previous one. */
+    uint64_t unlogged;      /* The slowest flush since the last log line about a slow flush. */
     uint64_t line_ms;       /* When the last line was logged; 0: never. */
 };
 

@@ -16,7 +16,7 @@
 enum { TIME_FILE_SIZE = TRUSTED_TIME_SIZE + VIEWS_BOOT_ID_SIZE + 8 + 4 };
 
 struct time_file {
-    struct pool_job job; /* Private, like all fields but the next. */
+    struct pool_job job; /* Private, like all fields except `time`. */
     struct trusted_time time;
     const struct store *store;
     uint8_t bytes[TIME_FILE_SIZE]; /* The file's content as it was last saved. */
@@ -24,7 +24,7 @@ struct time_file {
     bool saves;
 };
 
-/* The store is borrowed. */
+/* Loads the trusted time from its file. The store is borrowed. */
 void time_file_open(struct time_file *file, const struct store *store);
 /* Call it often: it saves the time after each jump, and every few minutes. */
 void time_file_poll(struct time_file *file, struct pool *pool, uint64_t now_ms);

@@ -9,7 +9,7 @@
 enum { ROUND_MS = 10 * 60 * MS_IN_S, SLOWEST_BYTES = 1 << 20, FASTEST_BYTES = 16 << 20 };
 enum { LOGGED_BYTES = 64 << 20 };
 
-/* A scan counts only the bytes of rows, and the file has more. So a round ends early, not late. */
+/* `size` is the file's, but a scan counts only the bytes of rows. So it ends early, never late. */
 uint64_t views_check_pace(uint64_t size)
 {
     uint64_t bytes = size / (ROUND_MS / MS_IN_S) + 1;
@@ -22,8 +22,8 @@ static long blocks_read(void)
     return getrusage(RUSAGE_THREAD, &usage) == 0 ? usage.ru_inblock : 0;
 }
 
-/* Asking for pages that are in memory already costs as much as checking them. So a part is read
- * ahead only if the one before it had to come from the disk. */
+/* Scans one part of the views. Prefetching pages that are in memory already costs as much as
+ * checking them. So a part is prefetched only if the one before it had to come from the disk. */
 static uint64_t scan_one(struct views_check *check)
 {
     long before = blocks_read();

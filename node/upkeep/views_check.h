@@ -1,7 +1,7 @@
-/* Scans the views on a thread of the pool (journal/scan.h). After a start it checks all parts
- * as fast as it can, so that few callers have to wait for theirs. Then it goes round for ever, at
- * the pace of views_check_pace(), and at most once a second. daemon_check_views() acts on what it
- * finds.
+/* Scans the views for damage on a thread of the pool (journal/scan.h). After a start it checks all
+ * parts as fast as it can, so that few callers have to wait for the check of the part that they
+ * read. Then it repeats for ever, at the pace of views_check_pace(), and at most once a second.
+ * daemon_check_views() acts on what it finds.
  *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_VIEWS_CHECK_H
@@ -12,11 +12,11 @@
 
 /* Set journal at first, and the rest to zeros. */
 struct views_check {
-    struct pool_job job; /* Private, like all fields but the next. */
+    struct pool_job job; /* Private, like all fields except `journal`. */
     struct journal *journal;
     bool reads;
     uint64_t began_ms, next_ms;
-    uint64_t logged_ms; /* When the first round began. 0: its end is not to be logged. */
+    uint64_t logged_ms; /* When the first scan began, to log its end. 0: do not log that. */
     size_t unchecked;
     uint64_t progress_ms; /* When `unchecked` has last changed. */
     /* The pool's thread writes the fields below. */

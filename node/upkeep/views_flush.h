@@ -7,12 +7,12 @@
 #include "node/group/group.h"
 #include "node/threads/pool.h"
 
-/* Set it to zeros at first. */
+/* The state of the background flush. Set it to zeros at first. */
 struct views_flush {
     struct pool_job job; /* Private, like all fields. */
     struct group *group;
     struct journal *journal;
-    bool flushes;       /* The job is under way. */
+    bool flushes;       /* A flush is running on the pool. */
     bool has_failed;    /* A flush has failed, and that was logged. */
     int status;         /* The pool's thread writes the result here. */
     const char *reason; /* The status in words. Static text. */
