@@ -78,7 +78,7 @@ static void on_poll_time(uv_timer_t *timer)
         if (turn->state == READ_RUNS && admitted->work != ADMIT_OTHER &&
             http_has_left(admitted->request)) {
             read_queue_end(&admission->queue, turn);
-            /* A client that has closed only its sending half of the connection will retry. */
+            /* Answer anyway: a client that has closed only its sending half will then retry. */
             answer_overload(admitted->request, ANSWER_OVERLOAD_S);
         } else {
             follow_turn(admission, admitted);

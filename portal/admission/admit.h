@@ -18,7 +18,6 @@ void admit_open(struct portal_admission *admission, uv_loop_t *loop);
 /* Refuses all waiting and later requests. Afterwards, run the loop until it is empty. */
 void admit_close(struct portal_admission *admission);
 
-/* Whether the request is marked as a background request, for which no person waits. */
 bool admit_is_background(const struct http_request *request);
 
 enum admit_work {

@@ -61,7 +61,6 @@ void heavy_work_init(struct heavy_work *heavy, uv_loop_t *loop, unsigned process
 bool heavy_work_has_room(
     const struct heavy_work *heavy, enum heavy_kind kind, struct bytes origin, unsigned most);
 
-/* Whether a further job would have to wait. */
 bool heavy_work_is_busy(const struct heavy_work *heavy, enum heavy_kind kind);
 
 /* Queues the job. A job is never cancelled. */

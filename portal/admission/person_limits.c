@@ -13,7 +13,7 @@ static void regain(struct share *share, uint64_t now_ms)
     share->sent_ms = now_ms;
 }
 
-/* Finds the share of the session's person. The search also frees the shares that are unused. */
+/* Finds the usage record of the session's person. The search also frees unused records. */
 static struct share *find(
     struct shares *shares, const struct portal_session *session, uint64_t now_ms)
 {

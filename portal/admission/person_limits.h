@@ -16,13 +16,13 @@
 struct portal_session;
 
 enum {
-    /* The places that all open requests of one person share. A call takes one place. Requests that
-     * take several places must leave half of the places for calls. */
+    /* All open requests of one person share this many units ("places"). A call takes one, other
+     * requests take SHARE_OF_*. Those that take several must leave half of the units for calls. */
     SHARE_PLACES = 100,
-    SHARE_OF_WATCH = 5,   /* A watch stays open for hours. */
-    SHARE_OF_PRINT = 25,  /* A printout needs much memory. */
-    SHARE_OF_LARGE = 10,  /* A large body waits in memory until it is complete. */
-    SHARE_OF_SECRET = 10, /* A password or a code is hashed, which takes the pool a while. */
+    SHARE_OF_WATCH = 5,   /* Places that a watch takes: it stays open for hours. */
+    SHARE_OF_PRINT = 25,  /* Places that a printout takes: it needs much memory. */
+    SHARE_OF_LARGE = 10,  /* Places for a large body: it waits in memory until it is complete. */
+    SHARE_OF_SECRET = 10, /* Places for a password or a code: hashing it takes a while. */
     /* A person may send SHARE_BYTES at once, and this allowance grows back by SHARE_BYTES_PER_S
      * each second. A full year's plan of a page has some 10 KB. */
     SHARE_BYTES = 32 << 20,
@@ -31,8 +31,8 @@ enum {
 
 struct share {
     uint64_t school, person;
-    bool lacks_code; /* Sessions without the card's code may be a thief's, and count separately. */
-    unsigned places; /* The number of places in use. */
+    bool lacks_code; /* Sessions without a two-factor code count apart: they may be a thief's. */
+    unsigned places; /* How many of the person's SHARE_PLACES are in use. */
     uint64_t bytes;  /* The part of the allowance of bytes that was used up at sent_ms. */
     uint64_t sent_ms;
     LIST_ENTRY(share) link;

@@ -10,7 +10,7 @@
 #include "portal/admission/read_queue.h"
 
 enum {
-    READ_PRIORITY_MS = 3000, /* About the time that a slow phone needs for a screen's modules. */
+    READ_PRIORITY_MS = 3000, /* How long priority lasts: a slow phone's time to load a screen. */
     READ_PRIORITY_OF_SCREEN = 16,
     READ_PRIORITY_OF_SAVE = 4,
 };

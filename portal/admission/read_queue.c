@@ -6,7 +6,7 @@
 struct read_user {
     uint64_t id;
     struct turn_counts counts;
-    struct read_users persons; /* Used only for a school. */
+    struct read_users persons; /* A school's persons who have reads. Unused for a person. */
     LIST_ENTRY(read_user) link;
 };
 
@@ -69,7 +69,7 @@ static bool is_over_own_share(const struct read_queue *queue, const struct read_
     return !has_own_room(queue, turn, READ_RUNS) || !has_own_room(queue, turn, READ_WAITS);
 }
 
-/* state: READ_RUNS or READ_WAITS. */
+/* Whether the limits allow one more read in this state, which is READ_RUNS or READ_WAITS. */
 static bool has_room(
     const struct read_queue *queue, const struct read_turn *turn, enum read_state state)
 {

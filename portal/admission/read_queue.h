@@ -16,10 +16,10 @@
 #include <sys/queue.h>
 
 enum {
-    /* Background reads can use only the first half of each of the next two limits. */
+    /* The most reads that run, and that wait. Background reads can use only half of each limit. */
     READ_QUEUE_RUNNING = 48,
     READ_QUEUE_WAITING = 1000, /* Each read occupies a connection, and saves need some too. */
-    READ_QUEUE_RESERVED = 200, /* Further places to wait in, which new screens cannot take. */
+    READ_QUEUE_RESERVED = 200, /* Extra waiting reads, only for begun screens and after a save. */
     READ_QUEUE_SHARE = 3,
     READ_QUEUE_SCREEN_MS = 2000,
     READ_QUEUE_BACKGROUND_MS = 1000,
@@ -34,14 +34,14 @@ enum {
 enum read_kind {
     READ_AFTER_SAVE,
     READ_OF_BEGUN_SCREEN,
-    READ_OF_SCREEN, /* A read of a new screen. read_priority.h chooses among these three. */
+    READ_OF_SCREEN, /* A new screen's first read. read_priority.h chooses this or one above. */
     READ_IN_BACKGROUND,
     READ_KINDS
 };
 enum read_state {
     READ_WAITS,
     READ_RUNS,
-    READ_HAS_LEFT, /* The read has ended or is slow, and no longer has a place. */
+    READ_HAS_LEFT, /* The read has ended or is slow, and no longer counts as running. */
     READ_IS_REFUSED,
 };
 
@@ -80,7 +80,7 @@ void read_queue_add(struct read_queue *queue, struct read_turn *turn, uint64_t s
 struct read_turn *read_queue_next(struct read_queue *queue, uint64_t now_ms);
 /* Call this when the read is over. The queue forgets the turn, whatever its state was. */
 void read_queue_end(struct read_queue *queue, struct read_turn *turn);
-/* Ends any turn that waits, and returns it. NULL: none waits. */
+/* Removes one waiting read from the queue, and returns it. NULL: none waits. */
 struct read_turn *read_queue_drop(struct read_queue *queue);
 
 #endif

@@ -19,12 +19,11 @@ void answer_text(struct http_request *request, const char *text);
  * programmers, and `ru` is for users. */
 struct answer_error {
     enum grpc_code code;
-    const char *message; /* NULL: none. */
+    const char *message; /* The text for programmers. NULL: none. */
     const char *russian; /* NULL: the default sentence for the code. */
     unsigned retry_after_s;
 };
 void answer_error(struct http_request *request, const struct answer_error *error);
-/* Like answer_error(), with only a code and a Russian sentence. */
 void answer_code(struct http_request *request, enum grpc_code code, const char *russian);
 /* Answers that the portal is overloaded and has done nothing. A browser retries the request. */
 enum { ANSWER_OVERLOAD_S = 2 };

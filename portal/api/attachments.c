@@ -40,7 +40,7 @@ static const char ONLY_PHOTO_OR_PDF[] = "Отправить можно толь�
 
 /* ---- allowances ---- */
 
-/* The places and the memory that one request uses until it is over. */
+/* One upload or download, and what it uses of the person's limits and of memory until it ends. */
 struct transfer {
     struct http_request *request;
     struct portal_shared *shared;

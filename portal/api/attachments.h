@@ -24,8 +24,8 @@ enum {
     ATTACHMENTS_FETCHES_MAX = 128 << 20,
 };
 
-/* Admits a request to ATTACHMENTS_PATH whose body has grown large. Returns 0, or the HTTP status
- * with which to refuse the request. */
+/* Checks the limits for a request to ATTACHMENTS_PATH while its large body arrives. Returns 0, or
+ * the HTTP status with which to refuse the request. */
 unsigned attachments_admit_large(
     struct portal *portal, struct http_request *request, const struct portal_session *session);
 /* Returns the sentence for the sender of this request, if its body is too large. */

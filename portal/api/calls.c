@@ -56,7 +56,8 @@ static int put_actor(ProtobufCMessage *message, const struct portal_session *ses
         return error_set(err, STATUS_INVALID,
             "school, actor.person and actor.session follow from the session: leave them out");
     }
-    /* A teacher's open page names no role. Give it no default, so she is asked to sign in. */
+    /* The default is the family role, unless a two-factor code is awaited. A teacher's open page
+     * names no role, and must then ask her to sign in. */
     if (session->family_role != 0 && !card_proof_is_awaited(session) &&
         (*actor)->role == ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED) {
         (*actor)->role = (Zhurnal__V1__Role)session->family_role;

@@ -15,13 +15,13 @@
 bool calls_find(const char *name, struct api_method *method);
 
 /* Builds the request for the cluster from the JSON, in the arena. STATUS_INVALID: err says what is
- * wrong. STATUS_UNAUTHENTICATED: the long session of a family names a role of the staff. */
+ * wrong. STATUS_UNAUTHENTICATED: a session that is limited to family roles names a staff role. */
 int calls_translate(const struct api_method *method, struct bytes json,
     const struct portal_session *session, struct arena *arena, ProtobufCMessage **request,
     struct error *err);
 
-/* Takes places for the request until it is over (portal/admission/person_limits.h). False: the
- * person has none left, or has sent too much. The request then still needs its answer. */
+/* Takes `count` units of the person's limit (portal/admission/person_limits.h) until the request is
+ * over. False: the person is over a limit. The caller must then still answer the request. */
 bool calls_admit(struct portal *portal, struct http_request *request,
     const struct portal_session *session, unsigned count);
 

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The service worker also fetches the page, and caches it for a whole release. Its copy must have
- * no banner, because the school may be reopened. Only a window asks for text/html. */
+/* Whether a browser window opens the first page: only a window asks for text/html. The service
+ * worker caches the page for a whole release, so it gets no banner: the school may be reopened. */
 static bool opens_page(const struct http_request *request)
 {
     const char *accepted = http_header(request, "Accept");

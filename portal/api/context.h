@@ -22,13 +22,13 @@ enum {
 struct portal_shared {
     struct trust *trust;
     struct portal_admission *admission;
-    bool has_settings;    /* A node has sent its signed settings since the start, or has none. */
+    bool has_settings;    /* A node has answered the request for signed settings since the start. */
     bool needs_attention; /* `zhurnalctl check` would not say OK. */
     uint32_t level;       /* The cluster's feature level. 0: not known yet. */
     /* The bytes in memory of homework files being sent to a node, and fetched (attachments.h). */
     size_t upload_bytes, fetch_bytes;
     struct sent_files sent_files;
-    unsigned watches, asking_pages; /* Open pages with a watch, and pages that poll. */
+    unsigned watches, asking_pages; /* Browser pages that keep a watch open, and those that poll. */
     /* There is one pool, so these limits hold for all schools together. */
     struct heavy_work heavy;
     uint64_t hash_refusals;
@@ -52,8 +52,8 @@ struct portal {
     struct portal_config config;
     char prefix[PORTAL_PREFIX_SIZE]; /* Starts all its paths: "/s/77". Empty with one school. */
     char name[PORTAL_NAME_SIZE];     /* Empty: not known yet. */
-    uint32_t closed_day;             /* 0: the school is open today. */
-    bool is_department;              /* This is the department, not a school for families. */
+    uint32_t closed_day; /* The date of the school's closing. 0: the school is open today. */
+    bool is_department;  /* This is the department, not a school for families. */
     struct keys keys;
     struct certificate certificate; /* The certificate that the portal presents to the nodes. */
     struct nodes *cluster;
@@ -73,7 +73,7 @@ struct portal {
     uint64_t sign_ins[SIGN_IN_RESULTS];
     /* The last password change at this portal. A lagging node would still accept the old one. */
     uint64_t changed_index, changed_ms;
-    uint64_t cards_changed_ms; /* When this portal last gave a card or switched the protection. */
+    uint64_t cards_changed_ms; /* When this portal last gave a card or set two-factor sign-in. */
 };
 
 #endif

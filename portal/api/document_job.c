@@ -61,7 +61,7 @@ void document_job_run(struct document_job *job)
     if (job->status == STATUS_OK && call->request != NULL && is_needless(job)) {
         job->done(job->arg, &(struct nodes_answer){.code = GRPC_CANCELLED});
     } else if (job->status == STATUS_OK && call->request != NULL) {
-        assert(!call->is_stream); /* The portal joins the messages of an answer. */
+        assert(!call->is_stream); /* Unsupported: the portal joins a stream's messages into one. */
         nodes_call_encoded(job->portal->cluster, call->request, on_answer, job);
     } else if (job->status == STATUS_OK && job->write_file != NULL) {
         give_to_pool(job, write_on_pool);

@@ -14,8 +14,8 @@ struct document_job {
     struct portal *portal;
     struct http_request *request;
     struct document_calls *calls;
-    enum heavy_kind kind; /* Each answer is processed on the pool, in the share of this kind. */
-    bool records; /* One call is a save, so the job finishes even if the browser has left. */
+    enum heavy_kind kind; /* The kind of pool job that processes each answer (heavy_work.h). */
+    bool records; /* One call records an entry, so the job finishes even if the browser has left. */
     /* Runs once on the pool, after the last answer. It may be NULL. */
     int (*write_file)(void *arg, struct error *err);
     /* Runs once, maybe inside document_job_run(), and may free the job. If `refusal` is NULL, no

@@ -41,7 +41,7 @@ struct reader {
 struct genuine {
     struct portal *portal;
     char directory[DIRECTORY_SIZE];
-    bool is_lasting; /* False: the directory is temporary. Its path is empty until it is made. */
+    bool is_lasting; /* False: `directory` is temporary, and is "" until it has been made. */
     bool is_closed, has_failed;
     char word[WORD_SIZE];
     uint64_t due_ms;
@@ -141,8 +141,8 @@ static void on_checked(uv_work_t *work, int status)
     genuine_tick(genuine);
 }
 
-/* A reader gets a check that began after its request, so that the report shows what was just
- * recorded. Each request with an outcome gets a separate check. */
+/* Chooses the waiting browsers that the next check serves. A check begins after their requests, so
+ * its report shows what was just recorded. Each request with an `outcome` gets a separate check. */
 static void choose_readers(struct genuine *genuine)
 {
     struct reader *reader;

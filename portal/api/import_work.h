@@ -22,7 +22,7 @@ struct import_work {
     /* The result of a step. At most one of these three is set. If none is, the step has failed. */
     Zhurnal__V1__GetRosterRequest *next_read;
     char *answer;   /* JSON for the browser. */
-    bool is_agreed; /* The preview is the one that was confirmed, so its entries may be recorded. */
+    bool is_agreed; /* The person has confirmed exactly this preview, so it may be recorded. */
     int status;
 };
 

@@ -24,7 +24,7 @@ struct import_request {
     bool is_over;
 };
 
-/* The imports that have a place. Only the loop's thread uses this array. */
+/* The imports that are running. NULL: a free slot. Only the loop's thread uses this array. */
 static struct import_request *at_work[IMPORTS_MAX];
 
 /* ---- places ---- */
@@ -204,7 +204,7 @@ static void after_step(void *arg)
         }
         nodes_call_encoded(import->portal->cluster, &work->next_read->base, on_roster, import);
     } else if (work->is_agreed && import->request->as_of_ms != 0) {
-        /* The comparison used stale data, so the journal may already have these changes. */
+        /* The file was compared with stale data, so the journal may already have these changes. */
         fail(import, &(struct answer_error){.code = GRPC_UNAVAILABLE});
     } else if (work->is_agreed) {
         record(import);
@@ -270,7 +270,7 @@ static void on_newest(void *arg, uint64_t index)
 
 /* ---- the request ---- */
 
-/* The browser resends the file with each answer, so its bytes count only when it is recorded. */
+/* The browser resends the file at each step. It counts towards the limit only when recorded. */
 static bool admit(struct import_request *import, const struct portal_session *session)
 {
     struct portal *portal = import->portal;

@@ -6,11 +6,12 @@
 #include <string.h>
 
 enum {
-    TURN_MS = 100,        /* Entries within this time share one call. */
+    TURN_MS = 100,        /* Entries that come within this time share one call of ListChanges. */
     CALL_LISTENERS = 500, /* This many listeners, with all their ids, fit into one request. */
     CATCH_UPS_MAX = 16,   /* The most calls for new listeners at one time. */
     FAILURES_MAX = 3,     /* New listeners end after this many watch failures in a row. */
-    LOST_MS = 10000,      /* Others wait this long after the first, to outlast an election. */
+    /* The other listeners end if the failures last this long, which outlasts an election. */
+    LOST_MS = 10000,
     STEADY_MS = 10000,    /* A watch that lasts this long resets the count of failures. */
     OLD_NODES_MS = 60000, /* After this time the portal checks whether old nodes were upgraded. */
 };
@@ -18,16 +19,19 @@ enum {
 struct listeners {
     struct nodes *cluster;
     uint64_t school;
-    TAILQ_HEAD(listener_list, listener) all; /* Listeners not admitted yet are at the end. */
+    TAILQ_HEAD(listener_list, listener) all; /* Those without is_admitted are at the end. */
     struct nodes_watch *watch;               /* NULL: there is none. */
     bool is_live;                            /* The watch has sent its first message. */
     bool is_dropped;                         /* The watch is cancelled: nobody listened. */
     bool is_closed;
-    bool may_be_due; /* False: no listener is due, so a newcomer causes no walk over the idle ones.
-                      */
+    /* False: no listener needs a call of ListChanges. So a new listener does not cause a search
+     * through all the idle ones. */
+    bool may_be_due;
     uint64_t newest, epoch; /* The index and the epoch of the school's newest entry. */
     unsigned failures, catch_ups;
-    uint64_t watched_ms, failed_ms, turned_ms, old_until_ms; /* By uv_now(). */
+    /* By uv_now(): when the watch began, when it first failed, when the last turn ran, and until
+     * when the nodes count as too old for listeners. */
+    uint64_t watched_ms, failed_ms, turned_ms, old_until_ms;
     uv_timer_t turn;
 };
 
@@ -278,7 +282,7 @@ static void ask_for(struct listeners *school, struct listener *first)
     free(asked);
 }
 
-/* Returns a listener that needs a call, or NULL. Newcomers that catch up delay only each other. */
+/* Returns a listener that needs a call, or NULL. CATCH_UPS_MAX delays only new listeners. */
 static struct listener *find_due(const struct listeners *school)
 {
     struct listener *listener = TAILQ_FIRST(&school->all);
@@ -299,7 +303,7 @@ static struct listener *find_first_newcomer(struct listeners *school)
     return first;
 }
 
-/* Most newcomers have just read their screen, so they have missed nothing and need no call. */
+/* Most new listeners have just loaded their data, so they have missed nothing and need no call. */
 static void admit_newcomers(struct listeners *school)
 {
     struct listener *next;

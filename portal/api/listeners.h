@@ -1,6 +1,7 @@
-/* All open pages of a school share one WatchSchool, which is open while there is a listener. After
- * new entries, ListChanges returns what each listener's own WatchChanges would have sent. The nodes
- * keep nothing about listeners, so listeners continue at another node when one fails.
+/* A listener is a browser page that waits for changes. All listeners of a school share one
+ * WatchSchool, which is open while there are any. After new entries, ListChanges returns what each
+ * listener's own WatchChanges would have sent. The nodes keep nothing about listeners, so listeners
+ * continue at another node when one fails.
  *
  * Threads: the loop's. */
 #ifndef PORTAL_API_LISTENERS_H
@@ -16,7 +17,7 @@ enum { LISTENER_IDS_MAX = 8 };
 enum listener_end {
     LISTENER_LOST,    /* No fresh node answers, the journal was restored, or the portal stops. */
     LISTENER_NO_ROOM, /* The node has too many watches. */
-    /* The listener needs its own WatchChanges: it is of another epoch, or the nodes are old. */
+    /* The listener needs its own WatchChanges: its epoch differs, or the nodes' version is old. */
     LISTENER_UNFIT,
 };
 
@@ -25,12 +26,12 @@ struct listener_wish {
     uint64_t person, epoch;
     Zhurnal__V1__Role role;
     unsigned page_count, pupil_count;
-    uint64_t ids[LISTENER_IDS_MAX]; /* The pages, and then the pupils. */
+    uint64_t ids[LISTENER_IDS_MAX]; /* Ids of page_count journal pages, then pupil_count pupils. */
 };
 
 struct listener;
 
-/* No other listener may leave inside these callbacks. */
+/* Inside these callbacks, do not call listener_leave() for any other listener. */
 struct listener_events {
     /* Called once, when the listener has received the changes from before it joined. */
     void (*on_caught_up)(struct listener *listener);
@@ -45,8 +46,8 @@ struct listener {
     uint64_t after; /* The listener has all changes up to this index. 0: it begins now. */
     /* Private. */
     struct listeners *school; /* NULL: the listener has not joined, or has left. */
-    uint64_t position;        /* At most `after`. Listeners at one position share a call. */
-    struct listener **asked;  /* Its place in the call that is under way. NULL: there is none. */
+    uint64_t position; /* The index to ask from, at most `after`. Equal positions share a call. */
+    struct listener **asked; /* Its slot in the running ListChanges call. NULL: there is none. */
     bool is_admitted, is_caught_up;
     TAILQ_ENTRY(listener) link;
 };
@@ -62,7 +63,7 @@ void listeners_free(struct listeners *school);
 bool listener_wish_of(const Zhurnal__V1__WatchChangesRequest *request, struct listener_wish *wish);
 bool listener_wishes_equal(const struct listener_wish *a, const struct listener_wish *b);
 
-/* Calls no callback before it returns. False means the same as LISTENER_UNFIT. */
+/* Calls no callback before it returns. False: the page needs its own WatchChanges instead. */
 bool listener_join(struct listeners *school, struct listener *listener);
 /* No callback is called afterwards. The listener need not have joined. */
 void listener_leave(struct listener *listener);

@@ -25,14 +25,13 @@ struct print {
     struct document_job job;
     struct printout_options options;
     struct printout *printout;
-    char path[PATH_SIZE];            /* Without the entry's id. */
+    char path[PATH_SIZE];            /* The printout's URL path, without the entry's id. */
     char address[CONFIG_TEXT_SIZE];  /* A copy, because a reload may change the original. */
     char policy[POLICY_SIZE], *html; /* These belong to the finished printout. */
 };
 
 /* ---- the request ---- */
 
-/* Cuts the text at its slashes. Returns how many segments there are. */
 static size_t split(char *text, const char *segments[SEGMENTS])
 {
     size_t count = 0;
@@ -166,8 +165,9 @@ static void on_done(void *arg, const struct nodes_answer *refusal)
     }
 }
 
-/* Browsers name the site that a request comes from, and send no cookie from other sites. The app's
- * own origin is allowed: after it has left its machine, it sends its form to a sub-name. */
+/* Refuses a POST from another site. Browsers name that site, and send no cookie from it. The
+ * portal's main origin is allowed: a page that has switched to another of the portal's machines
+ * posts to that machine's own host name. */
 static bool is_of_other_site(const struct portal *portal, const struct http_request *request)
 {
     const char *site = http_header(request, "Sec-Fetch-Site");

@@ -64,7 +64,7 @@ static bool is_missing(enum grpc_code code)
         code == GRPC_INVALID_ARGUMENT || code == GRPC_OUT_OF_RANGE;
 }
 
-/* `now` is NULL if the printout no longer exists. */
+/* Compares the printout as it was printed with `now`, which is NULL if it no longer exists. */
 static json_t *describe(const struct redrawing *r, const struct printout *now)
 {
     struct printout_description about;
@@ -120,8 +120,8 @@ static void on_then(void *arg, const struct nodes_answer *refusal)
     }
 }
 
-/* Adds the member `paper` to the answer, then sends and releases the answer. `options` names the
- * reader and the printout. */
+/* Adds the printout, as it was and as it is now, to the answer. Then sends and releases the answer.
+ * `options` names the reader and the printout. */
 static void redrawing_answer(struct portal *portal, struct http_request *request,
     const struct printout_options *options, json_t *answer)
 {
@@ -160,8 +160,8 @@ struct check {
     struct printout_options options;
 };
 
-/* The printout is not compared with a journal that contradicts its checkpoint. Without a checkpoint
- * it is still shown, because a phone's camera opens only the first line of a code. */
+/* Shows the printout only if the journal agrees with its checkpoint, or it came without one: a
+ * phone's camera opens only the first line of a QR code, which lacks the checkpoint. */
 static void end_check(struct check *check, const char *word)
 {
     const struct checkpoint *printed = &check->printed_proof.checkpoint;
@@ -241,7 +241,7 @@ void proofs_take_printout(struct portal *portal, struct http_request *request)
         free(check);
         return;
     }
-    /* If the session has no family_role, all the person's roles count. */
+    /* A family_role of 0 means that the printout is read with all the person's roles. */
     check->options = (struct printout_options){.now_ms = signin_now_ms(),
         .school = session->school,
         .person = session->person,

@@ -11,7 +11,7 @@
 
 enum {
     PATIENCE_MS = 20000, /* How long a first question waits for its answer. */
-    KEPT_MS = 100000,    /* How long a page is remembered after its last question. */
+    KEPT_MS = 100000,    /* How long a polling page stays a listener after its last poll. */
     PAGES_OF_PERSON = 10,
     ANSWER_SIZE = 96,
 };
@@ -21,8 +21,8 @@ struct asking_page {
     struct listener listener; /* Must be the first field. */
     struct portal *portal;
     struct http_request *request; /* The first question. NULL: it was answered. */
-    uint64_t since;               /* All changes after this index are known. */
-    uint64_t changed_index;       /* The index of the newest of those changes. 0: none. */
+    uint64_t since;               /* The listener has seen all changes after this index. */
+    uint64_t changed_index;       /* The index of the newest change after `since`. 0: none. */
     uv_timer_t timer;
     LIST_ENTRY(asking_page) link; /* The page that has asked most recently is first. */
 };
@@ -89,7 +89,8 @@ static void on_end(struct listener *listener, enum listener_end why)
     forget_page(page);
 }
 
-/* Returns NULL if no stored page knows the answer. The person then has room for a new page. */
+/* Finds a page with this wish that has seen all changes since `after`. If there is none, makes room
+ * for a new page of the person, and returns NULL. */
 static struct asking_page *find_page(
     struct portal *portal, const struct listener_wish *wish, uint64_t after)
 {

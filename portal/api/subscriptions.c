@@ -28,7 +28,7 @@ enum {
 
 static const ProtobufCEnumDescriptor *const channels = &zhurnal__v1__notice_channel__descriptor;
 
-/* Lists the channels that this portal can send to. Push has its own key: old pages lack it. */
+/* Lists this portal's channels. Push goes under another JSON key: old pages do not know it. */
 static json_t *list_channels(const struct portal_config *config)
 {
     json_t *list = json_array();
@@ -88,7 +88,7 @@ static bool has_pushes(const struct portal *portal)
         portal->shared->level >= LEVEL_OF_SECOND_YEAR;
 }
 
-/* A new device gets a free number, or that of the oldest subscription. NULL: pushes are off. */
+/* Lists devices, and a new one's number: a free one, or the oldest one's. NULL: pushes are off. */
 static json_t *describe_pushes(
     const struct listing *listing, const Zhurnal__V1__ListSubscriptionsResponse *reply)
 {
@@ -123,7 +123,7 @@ static const char *unless_empty(const char *text)
     return text[0] != '\0' ? text : NULL;
 }
 
-/* Returns NULL if the app's channel has no name. Then only the district's app subscribes to it. */
+/* NULL if the app's channel has no name. Then people subscribe only in the district's app. */
 static json_t *describe_app(const struct portal_config *config)
 {
     const struct app_setting *app = &config->of_app;

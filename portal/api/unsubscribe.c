@@ -51,7 +51,7 @@ struct ending {
     struct http_request *request;
     uint64_t person;
     Zhurnal__V1__Role role;
-    bool has_tried; /* The journal has refused the entry. */
+    bool has_tried; /* The journal has refused the entry once, and this is the second attempt. */
 };
 
 static void end(struct ending *ending, enum page page)
@@ -70,7 +70,7 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
     } else if (answer->code == GRPC_PERMISSION_DENIED && ending->role == 0) {
         end(ending, PAGE_NOTHING_TO_END); /* A person without a role gets no notifications. */
     } else if (!answer->is_unknown && !ending->has_tried) {
-        ending->has_tried = true; /* A second click may have ended it first. */
+        ending->has_tried = true; /* Look again: a second click may have unsubscribed first. */
         nodes_newest(ending->portal->cluster, on_newest, ending);
     } else {
         end(ending, PAGE_FAILED);
@@ -156,7 +156,7 @@ void unsubscribe_take(struct portal *portal, struct http_request *request)
         answer_page(portal, request, person == 0 ? PAGE_WRONG_LINK : PAGE_QUESTION);
         return;
     }
-    /* Somebody who has the link can use up only half of the places of the link's owner. */
+    /* Counted like a watch, so a holder of the link can use only half of its owner's limit. */
     const struct portal_session owner = {.school = portal->config.school, .person = person};
     struct ending *ending =
         calls_admit(portal, request, &owner, SHARE_OF_WATCH) ? malloc(sizeof *ending) : NULL;

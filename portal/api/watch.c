@@ -16,13 +16,13 @@ enum { SILENCE_MS = 25000, RETRY_S = 30, LINE_SIZE = 128 };
 static const struct answer_error too_many = {
     .code = GRPC_RESOURCE_EXHAUSTED, .retry_after_s = RETRY_S};
 
-/* One browser's watch. It gets the changes as a listener of the school, or else by its own stream.
- * The browser or the cluster may end first, and the other side is then ended too. */
+/* One browser's wait for changes. It shares the school's stream (listeners.h), or else has its own
+ * stream from a node. When the browser or the cluster ends its side, the other is ended too. */
 struct watch {
     struct listener listener; /* Must be the first field. */
     struct portal *portal;
-    struct http_request *request; /* It waits for the node's consent. NULL: it was answered. */
-    struct portal_session of;     /* A copy: the session may end, and is found again by its id. */
+    struct http_request *request; /* Waits until a node accepts the watch. NULL: answered. */
+    struct portal_session of;     /* A copy of the session, which may end. The id finds it again. */
     struct http_feed *feed;       /* NULL: not begun, or the browser has gone. */
     struct nodes_watch *stream;   /* NULL: it has none, or the cluster has ended it. */
     bool is_checked;              /* A check of its session is under way. */
@@ -111,7 +111,7 @@ static struct portal_session *session_of(const struct watch *watch)
 {
     struct sessions *sessions = &watch->portal->sessions;
     struct portal_session *session = sessions_of_token(sessions, watch->of.token_sha256);
-    if (session == NULL || !session->is_confirmed) { /* The session may have a new ticket. */
+    if (session == NULL || !session->is_confirmed) { /* Its cookie may have been replaced. */
         session = sessions_of_same(sessions, &watch->of, watch->of.id);
     }
     return session != NULL && (session->family_role == 0 || watch->of.family_role != 0) ? session

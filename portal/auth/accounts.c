@@ -21,7 +21,7 @@ enum { LAG_MS = 60000 }; /* The portal does not wait for a node that lags by mor
 
 enum {
     HASHES_MAX = 64, /* With a longer queue, a hash would wait for seconds. */
-    /* Attempts from unknown places leave half of the queue to people who have signed in before. */
+    /* Attempts from an unknown browser and address may fill only half of the queue. */
     HASHES_OF_STRANGERS = HASHES_MAX / 2,
 };
 
@@ -61,7 +61,7 @@ struct check {
     char typed[KEYS_SECRET_MAX + 1];
     char secret[KEYS_SECRET_MAX + 1]; /* The secret in the form of a code or of a password. */
     bool has_secret;
-    bool is_newest; /* No node knows a newer credential. */
+    bool is_newest; /* The credential was read at the newest index, so no node has a newer one. */
     bool has_age;   /* The node that answered knew how old its data is, so no other knows better. */
     bool may_be_expired, takes_mail_code, takes_address;
     uint64_t session, device;
@@ -98,8 +98,8 @@ static struct place at_address(const struct check *check)
     return place;
 }
 
-/* A browser with a valid mark is counted separately from its address. So a teacher can sign in
- * while a pupil guesses passwords from the same school address. */
+/* A browser with a valid `mark` (the cookie of an earlier sign-in) is counted apart from its
+ * address. So a teacher can sign in while a pupil guesses passwords from the same address. */
 static void find_place(struct check *check, const char *mark)
 {
     check->place = at_address(check);
@@ -112,8 +112,9 @@ static void find_place(struct check *check, const char *mark)
     }
 }
 
-/* Returns the size of the key under which failures count: the login with its place if the place is
- * known, or else the login alone. So guessing from elsewhere does not lock the owner out. */
+/* Returns the size of the key under which failures count: the login with its browser or address if
+ * it has signed in there before, or else the login alone. So guesses from elsewhere do not lock the
+ * owner out. */
 static size_t counted_size(const struct check *check)
 {
     return check->is_known ? sizeof(struct place) : offsetof(struct place, where);
@@ -336,7 +337,8 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
     check->portal = portal;
     check->done = done;
     check->arg = arg;
-    /* A binding expires when its holder gets a role for which its giver could not make it. */
+    /* An expired login of an external provider is never accepted. It expires when its holder gets a
+     * role for which the person who bound it to the account could not have done so. */
     check->may_be_expired = attempt->may_be_expired && !keys_is_bound(attempt->login);
     check->takes_mail_code = attempt->takes_mail_code;
     check->takes_address =

@@ -14,9 +14,9 @@
 struct accounts_card {
     bool is_protected; /* The school asks its staff for cards today. */
     bool is_announced; /* The school asks for cards today, or from a later day on. */
-    uint64_t nonce;    /* 0: the person has no card. */
-    uint32_t today;    /* Today's date at the school. */
-    uint32_t drawn;    /* The number that the attempt's session has drawn last. 0: none. */
+    uint64_t nonce; /* Identifies the card, and determines its codes. 0: the person has no card. */
+    uint32_t today; /* Today's date at the school. */
+    uint32_t drawn; /* Which code of the card this session was last asked for. 0: none. */
     int64_t drawn_ms;
 };
 
@@ -35,7 +35,7 @@ struct accounts_found {
     uint64_t epoch;
     uint32_t level;
     unsigned wait_s;  /* Seconds to wait because too many attempts have failed. Otherwise 0. */
-    int64_t as_of_ms; /* As in struct nodes_answer. */
+    int64_t as_of_ms; /* Not 0: the data is stale, and shows the journal at this time. */
 };
 typedef void (*accounts_found_cb)(void *arg, const struct accounts_found *found);
 
@@ -45,7 +45,7 @@ struct accounts_attempt {
      * used for sessions, and for people whom a proxy has signed in. */
     const char *secret;
     const char *address; /* Where the attempt comes from; may be NULL without a secret. */
-    const char *mark;    /* The browser's cookie from keys_mark(). May be NULL. */
+    const char *mark;    /* The cookie that proves an earlier sign-in (keys_mark()). May be NULL. */
     uint64_t session;    /* The id of the session that is checked; 0: none. */
     uint64_t device;     /* The id of a personal device that needs no code; 0: none. */
     uint64_t min_index;  /* 0: the index of the last password change at this portal is used. */
@@ -53,7 +53,7 @@ struct accounts_attempt {
     /* The login may be an e-mail address that exactly one account has confirmed. In that case, only
      * the code sent by e-mail is accepted as the secret. */
     bool takes_address;
-    bool may_be_expired; /* The credential's own code is not asked for, so it may have expired. */
+    bool may_be_expired; /* Accept an expired credential: its one-time code is not asked for. */
 };
 /* done is called once, perhaps at once. */
 void accounts_check(struct portal *portal, const struct accounts_attempt *attempt,

@@ -73,8 +73,9 @@ static void refuse(struct http_request *request, enum grpc_code code, const char
             .code = code, .message = message, .russian = russian, .retry_after_s = wait_s});
 }
 
-/* The journal limits the draws, so wrong numbered codes are counted per session, and delay no other
- * session. Any number of sessions can ask for a reserve code, so those share one count. */
+/* Limits wrong guesses. The journal limits how often a code's number is drawn, so wrong numbered
+ * codes count per session, and delay no other. Guesses of reserve codes count for all sessions
+ * together, because any number of sessions can ask for one. */
 bool card_code_check(struct portal *portal, struct http_request *request,
     const struct portal_session *session, const struct card_answer *answer)
 {

@@ -68,7 +68,7 @@ struct giving {
     struct http_request *request;
     struct portal_session of;
     char typed[KEYS_SECRET_MAX + 1];
-    struct session_card shown; /* The fresh code. Zeros: none was needed. */
+    struct session_card shown; /* The card's code given for this request. Zeros: none needed. */
     struct draft_builder builder;
     Zhurnal__V1__ProtectionSet protection;
     size_t count; /* The number of cards. 0: the entry switches two-factor sign-in. */
@@ -157,7 +157,7 @@ static void name_entry(struct giving *giving)
     memcpy(giving->builder.id, mac, sizeof giving->builder.id);
 }
 
-/* Returns false after it has answered with an error. The code of the sign-in is not accepted. */
+/* Checks a new code of the card: not the one of the sign-in. False: it has sent an error. */
 static bool take_code(struct giving *giving, const struct accounts_card *card)
 {
     const struct session_card *before = &giving->of.card;

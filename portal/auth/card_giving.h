@@ -8,7 +8,7 @@
 
 enum { CARDS_AT_ONCE = 200 };
 
-/* POST /api/cards/number: draws the number of the fresh code. */
+/* POST /api/cards/number: draws which code of her card the head must type next. */
 void card_giving_take_draw(struct portal *portal, struct http_request *request);
 /* POST /api/cards */
 void card_giving_take_cards(struct portal *portal, struct http_request *request);

@@ -19,7 +19,7 @@ bool card_proof_is_shown(const struct session_card *card)
     return card->proof == CARD_PROOF_CODE || card->proof == CARD_PROOF_RESERVE;
 }
 
-/* Families are limited too: if the person later gets a staff role, open sessions do not gain it. */
+/* Parents and pupils are limited too: if one later gets a staff role, open sessions lack it. */
 void card_proof_limit_session(
     struct portal_session *session, const struct card_holder *holder, int64_t now_ms)
 {

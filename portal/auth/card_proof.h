@@ -11,24 +11,24 @@ enum {
     CARD_ASKED_MS = 5 * 60 * 1000,      /* How long the code of a drawn number is accepted. */
     CARD_RESERVE_MS = 12 * 3600 * 1000, /* How long a reserve code gives read-only access. */
     CARD_DEVICE_DAYS = 180,
-    CARD_DEVICE_TEXT_SIZE = 65, /* In base64, with the NUL. */
+    CARD_DEVICE_TEXT_SIZE = 65, /* The size of the device cookie in base64, with the NUL. */
 };
 
 /* What the journal says of the session's person. */
 struct card_holder {
     bool is_protected;   /* The school asks its staff for cards today. */
     bool is_staff;       /* The person has a role of the staff, or a card. */
-    uint8_t family_role; /* A zhurnal.v1.Role. It is not 0, even if the person has no such role. */
+    uint8_t family_role; /* The zhurnal.v1.Role without a code. Not 0, even if she has none. */
 };
 
-/* Sets the session's family_role, lacks_code and only_reads. */
+/* Limits the session by the code that it gave: sets family_role, lacks_code and only_reads. */
 void card_proof_limit_session(
     struct portal_session *session, const struct card_holder *holder, int64_t now_ms);
-/* Whether a code has opened the roles of the staff, at least for reading. */
+/* Whether a code of the card was given, which opens the staff roles at least for reading. */
 bool card_proof_is_shown(const struct session_card *card);
-/* Whether the person has neither given a code, nor asked for the roles of a family alone. */
+/* Whether the session still waits for a code: none was given, and the person has not declined. */
 bool card_proof_is_awaited(const struct portal_session *session);
-/* Somebody who knows only the password, or also a reserve code, must not lock the owner out. */
+/* Needs a full sign-in: a password, even with a reserve code, must not lock the owner out. */
 bool card_proof_may_change_account(const struct portal_session *session);
 
 /* The cookie that replaces the code on a personal device. It is valid only for the session's

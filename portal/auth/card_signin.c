@@ -120,8 +120,8 @@ struct portal_session *card_signin_prove(struct portal *portal, struct http_requ
     return adopted;
 }
 
-/* A device becomes a personal device only with a numbered code, and only at this moment. So a
- * person who finds an open session cannot make the device a personal one. */
+/* A device becomes a personal device only during a sign-in with a numbered code of the card, not a
+ * reserve code. So a person who finds an open session cannot make the device a personal one. */
 static void let_in(struct portal *portal, struct http_request *request,
     const struct portal_session *asked, struct session_card card, bool is_own)
 {

@@ -9,7 +9,7 @@ struct json_t; /* jansson's. */
 
 /* Returns the unverified id in the request's device cookie, or 0, for accounts_attempt.device. */
 uint64_t card_signin_device(const struct portal *portal, const struct http_request *request);
-/* Accepts a valid device cookie in place of a code. `found` answers an attempt with its id. */
+/* Accepts a valid device cookie in place of a code. `found` is from a check with its id. */
 void card_signin_take_device(const struct portal *portal, const struct http_request *request,
     struct portal_session *session, const struct accounts_found *found);
 
@@ -23,8 +23,8 @@ void card_signin_ask(struct portal *portal, struct portal_session *session,
 /* POST /api/session/card */
 void card_signin_take_code(struct portal *portal, struct http_request *request);
 
-/* Gives the session a new ticket with this proof. Its earlier tickets do not gain the proof.
- * Returns the session that replaces it, or NULL if it was ended or there is no memory. */
+/* Gives the session a new signed cookie that records the given code. Its earlier cookies do not
+ * gain it. Returns the session that replaces it, or NULL if it was ended or there is no memory. */
 struct portal_session *card_signin_prove(struct portal *portal, struct http_request *request,
     const struct portal_session *session, const struct session_card *card);
 

@@ -66,7 +66,7 @@ static void put(const struct portal *portal, struct http_request *request, unsig
     http_set_cookie(request, number, line);
 }
 
-/* A browser would refuse a cookie with Domain from a host other than the main or a sub-name. */
+/* Only the main host name and the names below it may set a cookie with the attribute Domain. */
 static bool needs_domain(const struct portal *portal, const struct http_request *request)
 {
     return sub_names_kind(&portal->config, http_header(request, "Host")) != NAME_OTHER;
@@ -104,7 +104,7 @@ static void replace_if_sent(
     }
 }
 
-/* When the session cookie gains or loses Domain, all other cookies do so too. */
+/* When the session cookie gains or loses the attribute Domain, all other cookies do so too. */
 void cookies_set(const struct portal *portal, struct http_request *request, enum cookie_kind kind,
     const char *value, int64_t age_s)
 {
@@ -164,7 +164,7 @@ void cookies_move(
     }
 }
 
-/* `said` is a copy of the session, with the former issuers of the new ticket. */
+/* Signs `said`, a copy of the session that lists the portals which signed it before. */
 static bool sign(struct portal *portal, struct http_request *request,
     struct portal_session *session, struct portal_session *said, char text[TICKET_TEXT_SIZE])
 {
@@ -210,14 +210,14 @@ static bool list_issuer(struct portal_session *session, const uint8_t own[SESSIO
     return true;
 }
 
-/* The new ticket lists the former issuers, or a stolen portal's cookie could outlive revocation. */
+/* The new cookie lists its former signers, or one from a stolen portal could outlive revocation. */
 void cookies_renew(
     struct portal *portal, struct http_request *request, struct portal_session *session)
 {
     char text[TICKET_TEXT_SIZE];
     const uint8_t *own = trust_own_issuer(portal->shared->trust);
     struct portal_session said = *session;
-    /* Below this feature level, a portal of 0.2.0 may run, which cannot read former issuers. */
+    /* Below this feature level a portal of 0.2.0 may run, which cannot read a list of signers. */
     if (session->ends_ms == 0 || memcmp(session->issuer, own, SESSION_ISSUER_SIZE) == 0 ||
         (portal->shared->level >= LEVEL_OF_SECOND_YEAR && list_issuer(&said, own))) {
         (void)sign(portal, request, session, &said, text);

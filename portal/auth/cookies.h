@@ -9,9 +9,9 @@
 
 enum cookie_kind {
     COOKIE_SESSION,
-    COOKIE_MARK,   /* It proves that somebody has signed in in this browser: keys_mark(). */
+    COOKIE_MARK,   /* It proves that a login was used in this browser before: keys_mark(). */
     COOKIE_OWN,    /* The page sets it to the id of a session on a personal device. */
-    COOKIE_DOMAIN, /* The other cookies have Domain. A request does not show that otherwise. */
+    COOKIE_DOMAIN, /* Says that the others have the attribute Domain, which requests do not show. */
     COOKIE_DEVICE, /* It replaces the code of the card: card_proof.h. */
     COOKIE_KINDS,
 };
@@ -27,20 +27,21 @@ void cookies_set(const struct portal *portal, struct http_request *request, enum
  * its ticket into text, and sets the cookie. False: out of memory, and nothing has changed. */
 bool cookies_issue(struct portal *portal, struct http_request *request,
     struct portal_session *session, char text[TICKET_TEXT_SIZE]);
-/* Like cookies_issue(), but justified only by the old ticket. The new ticket lists the old one's
- * issuers. Does nothing if they do not all fit. */
+/* Like cookies_issue(), but the only proof is the old ticket (the cookie's signed content). The new
+ * ticket lists the portals that signed the old one. Does nothing if they do not all fit. */
 void cookies_renew(
     struct portal *portal, struct http_request *request, struct portal_session *session);
 
-/* Whether COOKIE_OWN names this session. */
+/* Whether the cookie COOKIE_OWN says that this session is on a personal device. */
 bool cookies_say_own(const struct portal *portal, const struct http_request *request,
     const struct portal_session *session);
-/* Makes the answer set the request's ticket again, with the lifetime that COOKIE_OWN asks for. */
+/* Sets the same session cookie again. Its lifetime depends on whether COOKIE_OWN names the
+ * session. */
 void cookies_repeat(const struct portal *portal, struct http_request *request,
     const struct portal_session *session);
 
-/* Sets the request's cookies again if they are from before the portal has got its sub-names, or has
- * lost them. */
+/* Sets the request's cookies again if their attribute Domain is outdated, because the portal's
+ * machines have got or lost host names of their own (sub_names.h). */
 void cookies_move(const struct portal *portal, struct http_request *request,
     const struct portal_session *session);
 
@@ -65,7 +66,6 @@ void cookies_keep_device(const struct portal *portal, struct http_request *reque
 void cookies_forget_device(const struct portal *portal, struct http_request *request,
     const struct portal_session *session);
 
-/* Sets the session's address and agent. */
 void cookies_describe_browser(const struct portal *portal, const struct http_request *request,
     struct portal_session *session);
 

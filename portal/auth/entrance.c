@@ -29,7 +29,7 @@ enum stay { STAY_NOT, STAY_UNLESS_STAFF, STAY_ANYWAY };
 struct entrance_wish {
     enum stay stay;
     bool is_shared;  /* This is not a personal device, whatever its cookie says. */
-    bool takes_code; /* Somebody is there to type a code, so a number may be drawn. */
+    bool takes_code; /* A person is there to type a code, so the portal may ask for one. */
 };
 
 struct entrance {
@@ -41,7 +41,7 @@ struct entrance {
     struct portal_session session; /* The session that will be opened. */
 };
 
-/* Below the feature level of SessionEnded, nothing could end a ticket, so none is issued. */
+/* Below SessionEnded's feature level, nothing could revoke a signed cookie, so none is made. */
 static const struct portal_session *open_session(struct entrance *entrance)
 {
     struct portal *portal = entrance->portal;
