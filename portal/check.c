@@ -1,4 +1,4 @@
-/* A path is empty if its key is missing or has a fault. The reader has reported that already. */
+/* Empty paths are skipped: the configuration's parser has reported their missing or bad keys. */
 #include "portal/check.h"
 
 #include "portal/common/contacts.h"
@@ -19,7 +19,7 @@ static bool can_read(
     return path[0] != '\0' && config_check_readable(file, config_line(file, section, name), path);
 }
 
-/* The signed settings may have a longer-lasting certificate of the key, and one for the school. */
+/* Checks the certificate that would be used. The signed settings may have a better one. */
 static void check_with_signed_settings(
     const struct portal_config *config, struct config_file *file, int line)
 {

@@ -15,16 +15,16 @@
 
 enum { RETRY_MS = 1000, TIMEOUT_MS = 8000 };
 
-/* One address, and what the node there has said last. */
+/* One node's address, and that node's last answers. */
 struct visited {
     struct district *district;
-    char address[CONFIG_NAME_SIZE]; /* Empty: the place is free. */
+    char address[CONFIG_NAME_SIZE]; /* The node's address. Empty: this slot is free. */
     bool is_busy;                   /* A call is under way. */
     enum nodes_reach reach;
     char why[NODES_WHY_SIZE];
-    uint64_t node;                /* 0: it has never answered. */
-    struct buffer refuses;        /* Refused callers, each with its NUL. */
-    struct buffer sent_by_others; /* The schools of has_other_sender, each a uint64_t. */
+    uint64_t node;         /* The node's id. 0: it has never answered. */
+    struct buffer refuses; /* The names of clients that the node refuses, each with its NUL. */
+    struct buffer sent_by_others; /* Schools that another portal can notify, as uint64_t. */
     bool needs_attention;
     struct alert_heard alerts;
     bool has_complained; /* The failure of the last exchange was already logged. */
@@ -56,8 +56,8 @@ struct district {
     uint64_t asked_ms;
     struct visited visited[CONTACTS_NODES_MAX];
     struct membership members;
-    struct node_addresses further; /* Members that no address of the configuration leads to. */
-    char path[CONFIG_TEXT_SIZE + sizeof ".members"]; /* The file of `further`, or "". */
+    struct node_addresses further; /* Addresses of the nodes that the configuration lacks. */
+    char path[CONFIG_TEXT_SIZE + sizeof ".members"]; /* The file that saves `further`, or "". */
     struct district_said said;
 };
 
@@ -118,14 +118,14 @@ static bool is_reached_already(const struct district *district, uint64_t node, c
     return is_configured(district, address);
 }
 
-/* A portal that keeps no files learns no members, because each restart would forget them. */
+/* Learns the nodes that the configuration lacks, but only if a file keeps them over a restart. */
 static void learn_further(struct district *district)
 {
     struct node_addresses further = {0};
     for (size_t i = 0; i < CONTACTS_NODES_MAX; i++) {
         const struct visited *visited = &district->visited[i];
         if (visited->reach == NODES_UNKNOWN && is_configured(district, visited->address)) {
-            return; /* This configured address may turn out to be one of the members. */
+            return; /* Wait until it is known which node this configured address leads to. */
         }
     }
     if (district->members.count == 0 || district->path[0] == '\0') {
@@ -186,7 +186,7 @@ static void sum_up(struct district *district)
             trust_refuse(district->trust, (const char *)texts.data + at);
         }
     }
-    /* The nodes cut a revoked portal off before it can learn the reason. */
+    /* Add the alert here: nodes disconnect a revoked portal before they could tell it why. */
     if (district->said.alerts.node == 0 && district_reach(district, why) == NODES_UNTRUSTED) {
         health_result_add(&district->said.alerts.result, CHECK_LEVEL_CRITICAL,
             FINDING_OF(FINDING_PORTAL_UNTRUSTED));
@@ -195,7 +195,8 @@ static void sum_up(struct district *district)
     list_addresses(district);
 }
 
-/* A node whose exchanges fail is not waited for, because it must not delay the e-mails. */
+/* Tells the mailbox which of its reports all nodes have answered. A node whose exchanges fail is
+ * left out, because it must not delay the e-mails. */
 static void confirm_mailbox(const struct district *district)
 {
     uint64_t lowest = UINT64_MAX;
@@ -316,7 +317,7 @@ static void take_members(
         (epoch == members->epoch && group->membership_index < members->index)) {
         return;
     }
-    /* The level only grows, except by a restore. */
+    /* The feature level only grows, except when a restore begins a new epoch. */
     if (epoch > members->epoch || group->level > district->said.level) {
         district->said.level = group->level;
     }
@@ -368,7 +369,7 @@ static void on_status_end(struct rpc_stream *stream, const struct rpc_result *re
 
 /* ---- the rounds ---- */
 
-/* Finds or makes the place of this address. NULL: all are taken. */
+/* Returns the slot of this address, and takes a free one if needed. NULL: all are in use. */
 static struct visited *place_of(struct district *district, const char *address)
 {
     struct visited *free_place = NULL;
@@ -399,7 +400,8 @@ static void forget_gone(struct district *district)
     }
 }
 
-/* Short alert delays need short rounds: a portal must hear of another's alert before its turn. */
+/* The time between polls of the nodes. A portal must hear of another's alert before its own is due,
+ * so short alert delays shorten it. */
 static uint64_t round_ms(const struct district *district)
 {
     const uint64_t for_alerts_ms = (uint64_t)district->config->alert_wait_ms / 4;

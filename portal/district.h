@@ -13,7 +13,7 @@ enum { DISTRICT_EVERY_MS = 10000 };
 struct district;
 
 struct district_events {
-    /* Fills a report. It may point to memory that stays until this is called again. */
+    /* Fills in the portal's report. Memory that it points to must last until the next call. */
     void (*report)(void *arg, Zhurnal__V1__PortalReport *report);
     Zhurnal__V1__AlertReport *(*report_alerts)(void *arg); /* Like report(). May return NULL. */
     /* A node has answered. The signed settings and district_said() may have changed. */
@@ -21,10 +21,9 @@ struct district_events {
     void *arg;
 };
 
-/* What the nodes have said. */
 struct district_said {
-    struct node_addresses addresses; /* Those of the configuration, and the further members. */
-    bool has_settings; /* An exchange has ended, or the node has no signed settings. */
+    struct node_addresses addresses; /* Configured nodes, and those learnt from the cluster. */
+    bool has_settings; /* A node has answered the exchange of signed settings, even with none. */
     bool needs_attention;
     struct alert_heard alerts;
     uint32_t level;

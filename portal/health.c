@@ -91,7 +91,7 @@ static void on_sampled(void *arg, const struct nodes_answer *answer)
     const void *reply = answer->message;
     if (reply != NULL) {
         health->has_key = opens_one(health->portal, reply) ? HEALTH_YES : HEALTH_NO;
-    } else if (answer->code == GRPC_UNIMPLEMENTED) { /* An older node cannot tell. */
+    } else if (answer->code == GRPC_UNIMPLEMENTED) { /* An older node lacks the call: assume yes. */
         health->has_key = HEALTH_YES;
     }
 }

@@ -21,12 +21,12 @@ enum portal_fault {
 
 enum health_answer { HEALTH_NOT_ASKED, HEALTH_YES, HEALTH_NO };
 
-/* Zeroed at first. */
+/* What is known about one school's health. Zero it before the first use. */
 struct school_health {
     enum portal_fault fault;
-    enum health_answer is_registered; /* The site sets it, by ListSchools. */
+    enum health_answer is_registered; /* The journal has the school. site.c asks ListSchools. */
     enum health_answer has_key;       /* The school's key opens one of its newest credentials. */
-    uint64_t sampled_ms;              /* 0: a sample of credentials is due. */
+    uint64_t sampled_ms; /* When credentials were fetched to test the key. 0: a test is due. */
     bool is_sampling;
     struct portal *portal;
 };

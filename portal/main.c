@@ -98,7 +98,7 @@ static int choose_school(const struct invocation *asked, uint64_t *school, struc
         : error_set(err, STATUS_INVALID, "this portal serves only school %" PRIu64, own);
 }
 
-/* The card is issued before the code, so the password remains if the journal refuses the card. */
+/* Issue the card before the one-time code, so that the password remains if the card is refused. */
 static bool issue_card(struct issue *issue, uint64_t head, struct card_entry *entry)
 {
     card_entry_make(entry, &(struct keys_owner){issue->portal->config.school, head});
@@ -107,7 +107,7 @@ static bool issue_card(struct issue *issue, uint64_t head, struct card_entry *en
     return issue->err.status == STATUS_OK;
 }
 
-/* Records a one-time code for the login. The code of a bound login is shown to nobody. */
+/* Records a one-time code for the login. For a login linked to a proxy, nobody sees the code. */
 static int set_code(const struct invocation *asked, const char *login)
 {
     static struct site site;
@@ -195,7 +195,7 @@ static int hand_over(struct portal_config *config, const char *address, struct e
         return error_no_memory(err);
     }
     mailbox_configure(
-        mailbox, config, wall_clock_ms()); /* It learns of a block from the portal's file. */
+        mailbox, config, wall_clock_ms()); /* Loads a saved block by the mail provider. */
     random_bytes(id, sizeof id);
     (void)hex_encode(id, sizeof id, message.id);
     courier_send(courier, &message, &answer);

@@ -32,8 +32,8 @@ int portal_read_keys(
 
 /* ---- the school's copy of the configuration ---- */
 
-/* Copies the settings that the thread of notifications reads. In a portal of all schools, each
- * school gets its own part of the spool and of the address. */
+/* Copies the settings that the thread of notifications reads. If the portal serves all schools, the
+ * school's number is appended to the spool directory and to the public address. */
 static void copy_for_notifications(
     struct portal_config *to, const struct portal_config *from, uint64_t school)
 {
@@ -67,7 +67,7 @@ static int start_notifications(struct portal *portal, struct error *err)
     char *slash = strrchr(memcpy(parent, portal->config.spool, sizeof parent), '/');
     if (portal->prefix[0] != '\0' && slash != NULL) {
         *slash = '\0';
-        (void)directory_make_one(parent, NULL); /* The school's own directory reports a failure. */
+        (void)directory_make_one(parent, NULL); /* A failure shows when the spool is opened. */
     }
     return notifications_start(&portal->notifications, &portal->config, &portal->keys, err);
 }

@@ -13,7 +13,7 @@
 
 enum {
     EVERY_MS = 30000,
-    AGAIN_MS = 5000,  /* The pause after a failure that does not count yet. */
+    AGAIN_MS = 5000,  /* The pause before a retry, while failures are below FAILURES_MIN. */
     FAILURES_MIN = 3, /* Failures in a row. So a restart of a portal or proxy raises no alarm. */
     FILE_MAX = 16 << 10,
 };
@@ -25,10 +25,10 @@ static const probe_result FAILS = ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_FAILS;
 static const probe_result NEVER = ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_NEVER_WORKED;
 
 struct target {
-    char sub_name[CONFIG_NAME_SIZE]; /* Empty: the name itself. */
+    char sub_name[CONFIG_NAME_SIZE]; /* One machine's host name. Empty: the main host name. */
     probe_result result;
     bool has_worked;
-    uint64_t probed_epoch, browser_epoch; /* As in PortalProbe. */
+    uint64_t probed_epoch, browser_epoch; /* The epochs of the last good probe and browser visit. */
     unsigned failures;
     char ip[PROBE_IP_SIZE], failure[PROBE_FAILURE_SIZE];
     int64_t begins_ms, ends_ms; /* The validity of its certificate, while the target works. */
@@ -45,9 +45,9 @@ struct probe {
     struct probe_witness own;
     uint8_t key[KEYS_KEY_SIZE];
     bool has_key;
-    char path[CONFIG_TEXT_SIZE + sizeof ".reached"]; /* Empty: the portal keeps no files. */
+    char path[CONFIG_TEXT_SIZE + sizeof ".reached"]; /* The file of saved results. Empty: none. */
     bool is_unsaved, has_complained;
-    bool has_new_proof; /* An epoch of a target has changed since the last tick. */
+    bool has_new_proof; /* A target's probed_epoch or browser_epoch changed since the last tick. */
     uint64_t due_ms;
     uint64_t epoch; /* The cluster's epoch when the last round began. */
 
@@ -154,7 +154,7 @@ static void save(struct probe *probe)
     probe->has_complained = probe->is_unsaved;
 }
 
-/* A damaged file counts as none. */
+/* Loads the saved results. A damaged file is treated like a missing one. */
 static void load(struct probe *probe)
 {
     struct buffer encoded = {0};
@@ -181,7 +181,7 @@ static void load(struct probe *probe)
 
 /* ---- proofs ---- */
 
-/* A proof is valid for one epoch: after a restore, the name may lead to machines that are gone. */
+/* Notes that a host name works in this epoch. After a restore it may lead to removed machines. */
 static void prove(struct probe *probe, uint64_t *proven_epoch, uint64_t epoch)
 {
     if (epoch != 0 && *proven_epoch != epoch) {
@@ -218,14 +218,14 @@ static const char *failure_of(
         : "";
 }
 
-/* Returns whether the result has changed. */
+/* Stores an attempt's outcome in the target. Returns whether the target's result has changed. */
 static bool take(struct probe *probe, struct target *target, const char *failure,
     const struct probe_attempt *attempt)
 {
     const char *ip = attempt->ip;
     const probe_result before = target->result;
     const bool works = failure[0] == '\0';
-    /* The main name leads to several machines, so its changing IP address is not saved. */
+    /* Save the IP only of a single machine's name. The main name leads to several machines. */
     if (target->sub_name[0] != '\0' && ip[0] != '\0' && strcmp(target->ip, ip) != 0) {
         (void)snprintf(target->ip, sizeof target->ip, "%s", ip);
         probe->is_unsaved = true;
@@ -252,7 +252,7 @@ static bool take(struct probe *probe, struct target *target, const char *failure
     return target->result != before;
 }
 
-/* A reload may have changed the targets meanwhile, and then the next round is due already. */
+/* Takes the thread's results. If a reload has come meanwhile, the next probes stay due at once. */
 static bool end_round(struct probe *probe, const struct signed_settings *settings, uint64_t now_ms)
 {
     bool has_changed = false, is_uncertain = false;

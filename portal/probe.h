@@ -1,6 +1,6 @@
-/* Checks whether the portal's public address works, at its name and at each sub-name. A thread
- * fetches, so the loop never waits. The file ORDERS.reached stores which names have ever worked,
- * their IP addresses, and the epoch of the last probe or browser. Threads: the loop's. */
+/* Checks that the portal can be reached at its public host name and at each machine's own. A thread
+ * fetches, so the loop never waits. A file ending in .reached stores which names have ever worked,
+ * their IP addresses, and the epoch of the last probe or browser visit. Threads: the loop's. */
 #ifndef PORTAL_PROBE_H
 #define PORTAL_PROBE_H
 
@@ -32,7 +32,7 @@ void probe_note_browser(struct probe *probe, const char *host, uint64_t epoch);
 void probe_report(struct probe *probe, Zhurnal__V1__PortalReport *report);
 /* Writes a line of this metric for each address that has ever worked. */
 void probe_write_metric(const struct probe *probe, const char *metric, FILE *out);
-/* Like probe_write_metric(), with 1 if a browser came through the address in this epoch, or 0. */
+/* Like probe_write_metric(). The value is 1 if a browser used the address in this epoch, else 0. */
 void probe_write_browsers(const struct probe *probe, uint64_t epoch, const char *metric, FILE *out);
 /* Like probe_write_metric(), with the expiry of the certificate that each address shows. */
 void probe_write_ends(const struct probe *probe, const char *metric, FILE *out);

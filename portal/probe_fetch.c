@@ -33,7 +33,7 @@ const char *probe_prove(const uint8_t key[KEYS_KEY_SIZE], const char *challenge,
     return proof;
 }
 
-/* If a part is too long and gets cut, the computed proof differs, and the check fails. */
+/* Names that are too long get cut here. That is safe: the proof then differs, and is refused. */
 bool probe_verify(const uint8_t key[KEYS_KEY_SIZE], const char *challenge, const char *proof,
     struct probe_witness *witness)
 {

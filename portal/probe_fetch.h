@@ -1,7 +1,7 @@
 /* Fetches /health at the portal's public address, and finds out whether a portal of this cluster
- * answers. The request has a random challenge. The answer has the portal's name and sub-name, and a
- * MAC of all three under portal.key, which the portals of one address share. A signature would let
- * anybody keep a portal busy.
+ * answers. The request has a random challenge. The answer has the portal's name, its machine's host
+ * name, and a MAC of all three under portal.key, which the portals of one address share. It is not
+ * a signature, because anybody could then keep a portal busy signing.
  *
  * Threads: probe_fetch() blocks, and needs one of its own. Any for the others. */
 #ifndef PORTAL_PROBE_FETCH_H
@@ -13,7 +13,7 @@
 
 #include <stdatomic.h>
 
-#define PROBE_HEADER "Zhurnal-Probe" /* Of the request and of the answer. */
+#define PROBE_HEADER "Zhurnal-Probe" /* The HTTP header for the challenge and the proof. */
 
 enum {
     PROBE_TARGETS_MAX = CONFIG_NODES_MAX + 1,
@@ -29,20 +29,20 @@ struct probe_witness {
 };
 
 struct probe_attempt {
-    char sub_name[CONFIG_NAME_SIZE];  /* Given: where to connect. Empty: to the name itself. */
-    bool is_made;                     /* False: a name is one of the examples, and leads nowhere. */
+    char sub_name[CONFIG_NAME_SIZE]; /* Input: the host to connect to. Empty: the main host. */
+    bool is_made; /* False: skipped, because the host is an example name like journal.example. */
     char failure[PROBE_FAILURE_SIZE]; /* Empty: a portal has answered. */
     struct probe_witness witness;
     char ip[PROBE_IP_SIZE];
-    int64_t begins_ms, ends_ms; /* Of the certificate for HTTPS. 0: none is known. */
+    int64_t begins_ms, ends_ms; /* The validity of the HTTPS certificate. 0: not known. */
 };
 
 struct probe_round {
-    char address[CONFIG_TEXT_SIZE]; /* With a slash at its end. */
+    char address[CONFIG_TEXT_SIZE]; /* The portal's public address, with a slash at its end. */
     uint8_t key[KEYS_KEY_SIZE];
     struct probe_attempt attempts[PROBE_TARGETS_MAX];
     unsigned count;
-    atomic_bool stop; /* Another thread may set it. */
+    atomic_bool stop; /* Another thread may set this to abort probe_fetch(). */
 };
 
 /* Makes all attempts at once, and takes at most ten seconds. */

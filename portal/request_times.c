@@ -24,8 +24,8 @@ static bool has_failed(const struct answered_request *request)
             (request->status >= HTTP_SERVER_ERROR && request->status != HTTP_UNKNOWN_CALL));
 }
 
-/* Requests that have waited together for most of their time belong to one moment. The kernel's
- * clock is coarse, so one that came right after another may seem to overlap it a little. */
+/* Whether a slow or failed request starts a new incident. Requests that mostly waited together are
+ * one. A small overlap does not count, because the kernel's coarse clock may cause it. */
 static bool is_new_moment(uint64_t *last_ms, uint64_t took_ms, uint64_t now_ms)
 {
     const uint64_t since_ms = now_ms - *last_ms;
@@ -98,7 +98,7 @@ static uint32_t count_all(const struct request_histogram *histogram)
     return (uint32_t)count;
 }
 
-/* The mean of the bucket in which the slowest quarter begins. */
+/* Estimates the 75th percentile of the request times, as the mean of the bucket that has it. */
 static uint32_t time_of_slowest(const struct request_histogram *histogram)
 {
     const uint32_t all = count_all(histogram);

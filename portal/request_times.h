@@ -10,7 +10,7 @@
 enum {
     REQUEST_TIMES_MINUTES = 10,
     REQUEST_TIMES_BUCKETS = 9,
-    /* Slow or failed answers that are closer together count as one incident, like an election. */
+    /* Slow or failed answers within this time count as one incident, such as a Raft election. */
     REQUEST_TIMES_MOMENT_MS = 4000,
 };
 
@@ -26,16 +26,16 @@ struct request_sums {
     uint64_t failed, slow_moments, failed_moments;
 };
 
-/* Zeroed at first. */
+/* The statistics of the requests. Zero the struct before the first use. */
 struct request_times {
-    struct request_sums total; /* Since the start. */
+    struct request_sums total; /* The sums of all requests since the portal started. */
 
     /* Private. */
     struct request_minute {
         uint64_t number;
         struct request_sums sums;
     } minutes[REQUEST_TIMES_MINUTES];
-    uint64_t slow_ms, failed_ms; /* When the last such moment was counted. */
+    uint64_t slow_ms, failed_ms; /* When the last slow and the last failed incident were counted. */
 };
 
 struct answered_request {

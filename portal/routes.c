@@ -44,9 +44,9 @@ static void take_unknown(struct portal *portal, struct http_request *request)
 }
 
 enum route_users {
-    FOR_ALL_ROLES, /* Refuses a session with the roles of a family alone, or with a reserve code. */
-    FOR_READERS_TOO,  /* A reserve code is enough. */
-    FOR_FAMILIES_TOO, /* The function gives such a session only what a family may have. */
+    FOR_ALL_ROLES,    /* Refuses sessions that are limited to family roles, or to reading. */
+    FOR_READERS_TOO,  /* Also admits a read-only session, opened with a card's reserve code. */
+    FOR_FAMILIES_TOO, /* Also admits family-only sessions. The handler limits what they get. */
     FOR_ANYBODY,      /* The route needs no session, and does not wait for a check of one. */
 };
 
@@ -55,12 +55,12 @@ static const struct route {
     const char *path;   /* A final slash matches all paths with this prefix. */
     const char *method; /* NULL: any. */
     void (*take)(struct portal *portal, struct http_request *request);
-    /* The Content-Type that a POST must have. Another site's page can send a form, but needs our
-     * consent for other types. NULL: JSON. "": any type, so the function must check the site. */
+    /* The Content-Type that a POST must have. This stops other sites, whose pages can send only
+     * forms without CORS. NULL: JSON. "": any type, so the handler must check the sending site. */
     const char *type;
     enum route_users users;
-    /* A request of ADMIT_READ waits in the queue of reads (admit.h). So does any background
-     * request, unless its route has is_always_finished. */
+    /* With ADMIT_READ, a request waits in the queue of reads (admit.h). So does any request that
+     * the app makes in the background, unless the route has is_always_finished. */
     enum admit_work work;
     bool is_always_finished;
     /* A person waits for the request, and it is normally quick. So its time shows the portal's
@@ -110,7 +110,7 @@ static const struct route {
     {ATTACHMENTS_PATH, "GET", .take = attachments_take_fetch, .users = FOR_FAMILIES_TOO},
     {"/paper/", .take = print_take, .type = "", .users = FOR_FAMILIES_TOO},
     {"/api/changes", "POST", .take = question_take, .users = FOR_FAMILIES_TOO, .work = ADMIT_READ},
-    /* A save never waits. A watch stays open, and reports take turns at the node. */
+    /* These skip the queue of reads: saves must not wait, watches last, reports queue at nodes. */
     {"/api/JournalService/Append", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO,
         .is_always_finished = true, .is_timed = true},
     {"/api/" WATCH_CALL, "POST", .take = watch_take, .users = FOR_FAMILIES_TOO},
@@ -141,7 +141,7 @@ static void take_confirmed(struct portal *portal, struct http_request *request)
 {
     enum { MESSAGE_SIZE = 80 };
     const struct route *route = find(request);
-    assert(route != NULL); /* routes_take() has found it. */
+    assert(route != NULL); /* routes_take() has already found this request's route. */
 
     const struct portal_session *session =
         route->users == FOR_ALL_ROLES || route->users == FOR_READERS_TOO
@@ -164,7 +164,7 @@ static void take_confirmed(struct portal *portal, struct http_request *request)
     }
 }
 
-/* The sub-names take calls only from a page of the main name. */
+/* Only a page from the main host name may call the machines' own names, so only it lists them. */
 static void take_file(const struct portal *portal, struct http_request *request)
 {
     char origins[SUB_NAMES_ORIGINS_SIZE], banner[CLOSED_BANNER_SIZE];
@@ -179,7 +179,7 @@ static void take_file(const struct portal *portal, struct http_request *request)
 static void take_admitted(struct portal *portal, struct http_request *request)
 {
     const struct route *route = find(request);
-    assert(route != NULL); /* routes_take() has found it. */
+    assert(route != NULL); /* routes_take() has already found this request's route. */
 
     if (route->users == FOR_ANYBODY) {
         take_confirmed(portal, request);
@@ -188,8 +188,8 @@ static void take_admitted(struct portal *portal, struct http_request *request)
     }
 }
 
-/* Returns the session under which the request must queue, or NULL if it does not queue. A route
- * that needs no session must not keep one alive. */
+/* Returns the session under which the request waits in the queue of reads, or NULL if it does not
+ * wait. A route that needs no session only peeks, so it keeps no idle session alive. */
 static struct portal_session *find_reader(
     struct portal *portal, const struct http_request *request, const struct route *route)
 {

@@ -6,9 +6,9 @@
 
 /* request->path is the part after the school's prefix. */
 void routes_take(struct portal *portal, struct http_request *request);
-/* Like the callback admit_large of struct http_options. */
+/* Returns 0 if the request may send a large body, or else the HTTP status that refuses it. */
 unsigned routes_admit_large(struct portal *portal, struct http_request *request);
-/* Like the callback refuse of struct http_options. */
+/* Answers a request whose body was refused with this HTTP status. */
 void routes_refuse_body(struct http_request *request, unsigned status);
 
 #endif

@@ -26,10 +26,11 @@
 enum {
     POLL_EVERY_MS = 250,
     LIST_AGAIN_MS = 1000,
-    /* A certificate may become valid only after it arrives, so the choice is repeated. */
+    /* How often certificates are chosen anew: one may become valid only after it has arrived. */
     RENEW_EVERY_MS = 10 * 60 * 1000,
     METRICS_CONNECTIONS = 32,
-    OUTAGE_MIN_MS = 10000, /* A shorter fault of the cluster may be one of many. */
+    /* Only an outage this long clears the request statistics: short ones may keep recurring. */
+    OUTAGE_MIN_MS = 10000,
 };
 
 static void say_of_school(const struct site_school *school, const char *text, const char *advice)
@@ -57,12 +58,12 @@ static int open_school(
     school->is_open = status == STATUS_OK;
     if (status == STATUS_OK && site->is_serving) {
         status = portal_start(&school->portal, err);
-        school->is_open = school->portal.listeners != NULL; /* Notifications are optional. */
+        school->is_open = school->portal.listeners != NULL; /* It works without notifications. */
     }
     return status;
 }
 
-/* Adds the school to the list, even if it cannot be opened, unless there is no memory. */
+/* Adds the school to the list, and opens it. It stays in the list even if it cannot be opened. */
 static int add_school(struct site *site, uint64_t id, struct error *err)
 {
     struct site_school *school = calloc(1, sizeof *school);
@@ -140,7 +141,7 @@ static void reload_school(struct site *site, struct site_school *school)
     int status = STATUS_OK;
     if (school->is_open) {
         status = portal_reload(portal, &site->config, &err);
-    } else if (portal->cluster == NULL) { /* The school has no handle on the loop. */
+    } else if (portal->cluster == NULL) { /* It has no libuv handles, so it can be freed at once. */
         portal_free(portal);
         status = open_school(site, school, portal->config.school, &err);
     }
@@ -240,7 +241,7 @@ static void on_answered(void *arg)
     }
 }
 
-/* All schools use the same push services, so one school's refusal text is enough. */
+/* Adds one school to the report. All use the same push services, so one refusal text is kept. */
 static void report_notifications(
     struct site *site, struct notifications *notifications, Zhurnal__V1__PortalSchool *one)
 {
@@ -311,7 +312,7 @@ static void take_name(struct site_school *school, const Zhurnal__V1__ListSchools
     }
 }
 
-/* A school that was added while the call was under way may be missing, so the answer is dropped. */
+/* Takes the list of schools. It is ignored if a school was added meanwhile, which it may lack. */
 static void on_listed(void *arg, const struct nodes_answer *answer)
 {
     struct site *site = arg;
@@ -321,7 +322,7 @@ static void on_listed(void *arg, const struct nodes_answer *answer)
     TAILQ_FOREACH (school, &site->schools, link) {
         if (reply != NULL) {
             take_name(school, reply);
-        } else if (answer->code == GRPC_UNIMPLEMENTED) { /* An older node cannot tell. */
+        } else if (answer->code == GRPC_UNIMPLEMENTED) { /* An older node: assume it has them. */
             school->health.is_registered = HEALTH_YES;
         }
     }
@@ -376,7 +377,7 @@ static void set_cluster_fault(struct site *site, enum portal_fault fault, const 
     } else if (site->fault != FAULT_STARTING) {
         (void)fputs("zhurnal-portal: the cluster answers again\n", stderr);
         district_hurry(site->district);
-        /* `check` has reported the outage, and must not go on warning of the failed requests. */
+        /* Forget the outage's failed requests, or `zhurnalctl check` would keep warning of them. */
         if (uv_now(&site->loop) - site->fault_since_ms >= OUTAGE_MIN_MS) {
             request_times_forget(&site->request_times);
         }

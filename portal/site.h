@@ -32,7 +32,7 @@ struct site {
     struct certificate certificate;                /* The portal's own, as it is in use. */
     TAILQ_HEAD(site_schools, site_school) schools; /* By ascending number. */
     struct http *http, *metrics;
-    enum portal_fault fault; /* Of the cluster as a whole. */
+    enum portal_fault fault; /* The fault of the cluster as a whole, not of one school. */
     struct request_times request_times;
 
     /* Private to site.c. */
@@ -49,7 +49,7 @@ struct site {
     const struct signed_setting *mail;
     uint64_t mail_epoch;
     bool is_mail_confirmed, is_mail_unusable;
-    char push_refusal[SITE_REFUSAL_SIZE]; /* Nodes take no longer text. */
+    char push_refusal[SITE_REFUSAL_SIZE]; /* The refusing push services. Nodes limit the size. */
     Zhurnal__V1__PortalSchool reported[CONFIG_SCHOOLS_MAX], *reports[CONFIG_SCHOOLS_MAX];
     Zhurnal__V1__PortalRequests reported_requests;
 };

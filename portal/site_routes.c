@@ -19,8 +19,8 @@
 
 /* ---- sub-names ---- */
 
-/* The app is served only at the main name, because a browser stores its unsent entries by origin.
- * The app may call the sub-names (CORS), and no other page may. */
+/* The app is served only at the main host name, because a browser stores unsent entries by origin.
+ * The app may call each machine's own host name ("sub-name") by CORS, and no other page may. */
 
 enum { HTTP_NO_CONTENT = 204, HTTP_SEE_OTHER = 303 };
 
@@ -29,8 +29,8 @@ static bool is_at_sub_name(const struct portal_config *config, const struct http
     return sub_names_kind(config, http_header(request, "Host")) == NAME_BELOW;
 }
 
-/* Browsers send Origin in each request whose answer a page could read, and in each that is not a
- * GET. A printout hides its origin when it sends its form to its own host. */
+/* Whether a foreign page sent the request. Browsers send Origin unless it is a GET whose answer no
+ * page can read. A printout's form hides its origin, so Sec-Fetch-Site is checked too. */
 static bool is_of_other_page(const struct portal_config *config, const struct http_request *request)
 {
     const char *origin = http_header(request, "Origin");
@@ -49,8 +49,8 @@ static bool is_served_at_sub_name(const char *path)
         strcmp(path, "/print.js") == 0 || strcmp(path, "/health") == 0;
 }
 
-/* At a sub-name, answers a preflight, a request of another site, and a request for the app. Returns
- * false if the request continues to its route. */
+/* At a machine's own host name, answers a CORS preflight, refuses other sites, and redirects a
+ * request for the app. Returns false if the request continues to its route. */
 static bool cross_origin_take(const struct portal_config *config, struct http_request *request)
 {
     if (!is_at_sub_name(config, request)) {
@@ -77,7 +77,7 @@ static bool cross_origin_take(const struct portal_config *config, struct http_re
     return true;
 }
 
-/* The headers that let the app read an answer of a sub-name. out is zeroed. */
+/* Adds the CORS headers that let the app read answers from a machine's own host. out is zeroed. */
 static void cross_origin_headers(const struct portal_config *config,
     const struct http_request *request, struct http_field out[HTTP_HEADERS_MAX])
 {
@@ -146,7 +146,7 @@ void site_routes_sum_notifications(const struct site *site, Zhurnal__V1__PortalS
     }
 }
 
-/* Stuck channels do not change the HTTP status, because a proxy must keep sending people here. */
+/* Lists channels that cannot send. The HTTP status stays, so a proxy keeps using this portal. */
 static void write_stuck_channels(FILE *out, const struct site *site)
 {
     Zhurnal__V1__PortalSchool sum;

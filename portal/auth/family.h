@@ -9,24 +9,25 @@
 
 struct family_found {
     enum grpc_code code;     /* Any code but GRPC_OK: the journal has not answered. */
-    uint8_t role;            /* ROLE_GUARDIAN, else ROLE_PUPIL, else 0. */
-    bool is_staff;           /* The person has another role than these. */
+    uint8_t role;            /* The family role: ROLE_GUARDIAN, else ROLE_PUPIL, else 0 for none. */
+    bool is_staff;           /* The person has a role other than guardian or pupil. */
     uint8_t subscriber_role; /* Any role in which the person may subscribe. 0: there is none. */
-    /* The confirmed e-mail address of a parent who has no role of the staff, unless the office has
-     * given a code since. Otherwise empty. */
+    /* The confirmed e-mail address of a parent who has no staff role. Empty for other people, and
+     * if the school's office has since given the parent a one-time code. */
     char address[COURIER_ADDRESS_SIZE];
 };
 typedef void (*family_cb)(void *arg, const struct family_found *found);
 
-/* done is called once, perhaps at once. */
+/* Looks up the person's roles and e-mail address. done is called once, perhaps at once. */
 void family_find(struct portal *portal, uint64_t person, family_cb done, void *arg);
 /* Like family_find(), but does not look up the address. */
 void family_find_roles(struct portal *portal, uint64_t person, family_cb done, void *arg);
 
-/* With two-factor sign-in, a card counts too: a new teacher may get it before her first page. */
+/* Whether the person counts as staff. With two-factor sign-in, having a printed card of codes is
+ * enough: a new teacher may get the card before she is assigned a journal page. */
 bool family_is_staff(const struct family_found *family, const struct accounts_card *card);
-/* Sets what the session may do, as portal/auth/card_proof.h says. `family` is used only with
- * two-factor sign-in, and only if the session has given no numbered code. */
+/* Sets what the session may do (see card_proof.h). `family` is used only with two-factor sign-in,
+ * and only if the person has not entered a numbered code from the printed card. */
 void family_limit_session(struct portal_session *session, const struct accounts_card *card,
     const struct family_found *family);
 

@@ -127,8 +127,9 @@ static uint64_t hash_of_both(
         1;
 }
 
-/* An address's failures expire one after another. None may be forgiven twice, or an attacker could
- * save up failures of his own login. So those count only until the first one's turn to expire. */
+/* Returns how many failures of one login a success may subtract from its IP address's count. That
+ * is 0 once the first of them begins to expire there. Otherwise a failure would be forgiven twice,
+ * and an attacker could save up failures of his own login. */
 static unsigned count_unforgiven(const struct guess *own, uint64_t now_ms)
 {
     return now_ms + period_ms(LOGIN_LIMITS_OF_ADDRESS) <= own->forgiven_ms ? own->failures : 0;

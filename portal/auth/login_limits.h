@@ -17,16 +17,16 @@ enum {
     LOGIN_LIMITS_MAX = 16384,
     LOGIN_LIMITS_WAYS = 8, /* The number of table slots in which one key can be stored. */
     LOGIN_LIMITS_OF_LOGIN = 5,
-    LOGIN_LIMITS_OF_ADDRESS = 200, /* A whole school may come from one address. */
+    LOGIN_LIMITS_OF_ADDRESS = 200, /* Failures without a wait. A school may share an IP address. */
     LOGIN_LIMITS_WAIT_MAX_S = 900,
     LOGIN_LIMITS_FORGIVEN_MS = 3600 * 1000,
 };
 
 struct guess {
-    uint64_t key; /* 0: free. */
+    uint64_t key; /* The hash of the key, such as a login or an IP address. 0: a free slot. */
     uint64_t last_ms;
-    uint64_t forgiven_ms; /* When all failures are forgiven. Each delays this by the same time. */
-    /* Only for a login at an address. forgiven_ms is then that of the first of these failures. */
+    uint64_t forgiven_ms; /* When all failures have expired. Each failure adds a fixed time. */
+    /* Failures of one login from one IP address. forgiven_ms then refers to the first of them. */
     unsigned failures;
 };
 
@@ -55,8 +55,8 @@ bool login_limits_remember(struct login_limits *login_limits, const void *key, s
 /* Forgives all earlier failures of this key. */
 void login_limits_forget(struct login_limits *login_limits, const void *key, size_t size);
 
-/* A whole school may sign in from one address, and mistype. So a success subtracts the failures of
- * its own login from the address's count. Note each failure that was added to that count. */
+/* A whole school may share one IP address, and mistype. So a successful sign-in subtracts its
+ * login's failures from the address's count. Call this for each failure added to that count. */
 void login_limits_note_failure(
     struct login_limits *login_limits, struct bytes address, struct bytes login, uint64_t now_ms);
 void login_limits_note_success(

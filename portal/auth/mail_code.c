@@ -25,7 +25,7 @@ static const char OF_ADDRESS[] = "\n\nВместо имени для входа 
 struct turn {
     char what[sizeof "mail"];
     uint8_t login[KEYS_LOGIN_SIZE];
-    uint8_t number; /* 0: the pause. From 1: the turns of a day. */
+    uint8_t number; /* 0: the pause between e-mails. From 1: which e-mail of the day it is. */
     uint8_t period[sizeof(uint64_t)];
 };
 
@@ -88,7 +88,7 @@ static unsigned count_request(struct portal *portal, const char *address, const 
 
 struct wish {
     struct portal *portal;
-    uint64_t asked_ms; /* By the loop's clock. */
+    uint64_t asked_ms; /* When the code was requested, by the loop's clock. */
     struct accounts_found account;
 };
 
@@ -181,7 +181,7 @@ void mail_code_take(struct portal *portal, struct http_request *request)
         error = (struct answer_error){
             .code = GRPC_INVALID_ARGUMENT, .russian = "Введите имя для входа или почту."};
     } else if (nodes_reach(portal->cluster, why) < NODES_UNKNOWN) {
-        error.code = GRPC_UNAVAILABLE; /* The new password could not be recorded. */
+        error.code = GRPC_UNAVAILABLE; /* Without the cluster, no new password can be saved. */
     }
     if (error.code == GRPC_OK) {
         begin(portal, request, login);

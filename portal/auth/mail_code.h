@@ -10,10 +10,10 @@
 #include "portal/api/context.h"
 
 enum {
-    MAIL_CODE_PAUSE_MS = 5 * 60 * 1000, /* A login gets at most one e-mail in each such period, */
-    MAIL_CODES_A_DAY = 5,               /* and at most this many in a day. */
-    MAIL_CODES_OF_ADDRESS = 20,         /* Requests in an hour, before an address must wait. */
-    MAIL_CODES_OPEN_MAX = 32, /* Requests of one school in lookup or waiting to be sent. */
+    MAIL_CODE_PAUSE_MS = 5 * 60 * 1000, /* A login gets at most one e-mail in this time. */
+    MAIL_CODES_A_DAY = 5,       /* The most e-mails with a code that one login gets in a day. */
+    MAIL_CODES_OF_ADDRESS = 20, /* Requests in an hour, before an address must wait. */
+    MAIL_CODES_OPEN_MAX = 32,   /* Requests of one school in lookup or waiting to be sent. */
 };
 
 /* Answers before the login is looked up, so neither the answer nor its timing reveals anything. */

@@ -111,8 +111,8 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
     }
 }
 
-/* Records a binding, or removes it if `login` is NULL. The journal has no event that only ends an
- * account, so the person then gets a code that has expired, under a random login. */
+/* Links the person's account to a login at the proxy, or unlinks it if `login` is NULL. No event
+ * just ends an account, so unlinking records an expired code under a random login. */
 static void record(struct portal *portal, struct http_request *request,
     const struct portal_session *session, uint64_t person, const char *login)
 {

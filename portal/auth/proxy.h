@@ -16,8 +16,8 @@ struct json_t; /* jansson's. */
 bool proxy_login(const struct portal *portal, const struct http_request *request,
     char login[SESSION_LOGIN_SIZE]);
 
-/* Writes the login under which the provider's name is bound. False: no header can hold this name.
- * Then the login is one that nobody has. */
+/* Converts a user name from the sign-in provider to the login that is stored for it. Returns false
+ * if no HTTP header can hold this name, and then writes a login that nobody has. */
 bool proxy_bound_login(const char *name, char login[SESSION_LOGIN_SIZE]);
 
 /* Adds what a browser must know of the proxy to a session, or to the answer about the school. */

@@ -17,8 +17,8 @@ struct waiter {
 
 struct session_check {
     struct portal *portal;
-    /* A copy of the session, with the time and the old_reads of this check. The session may end
-     * meanwhile, so it is found again by its token. */
+    /* A copy of the session, whose checked_ms and old_reads are those of this check. The real
+     * session may end meanwhile, so it is found again by its token. */
     struct portal_session of;
     struct accounts_found found;
     struct waiter *waiters;
@@ -27,7 +27,8 @@ struct session_check {
 
 /* ---- the rules ---- */
 
-/* A restore may have lost a session's SessionEnded, so all sessions end soon after a restore. */
+/* Whether the session is of the current epoch, or the cluster was restored only just now. Older
+ * sessions end soon after a restore, because it may have lost their SessionEnded events. */
 static bool is_just_restored(const struct portal *portal, const struct portal_session *session)
 {
     uint64_t changed_ms = nodes_epoch_changed_ms(portal->cluster);
@@ -63,7 +64,7 @@ static bool holds(const struct portal *portal, const struct portal_session *sess
     if (session->ends_ms == 0) {
         return true;
     }
-    /* An ordinary session outlives its cookie while it is in use. */
+    /* A confirmed session may outlive its cookie's expiry, unless it is a family's long session. */
     bool needs_ticket = !session->is_confirmed || session->stays;
     return cookies_trust_issuers(portal, session) &&
         (!needs_ticket || wall_clock_ms() < session->ends_ms) &&

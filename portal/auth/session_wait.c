@@ -73,7 +73,7 @@ void session_check_request(
         return;
     }
     if (session == NULL || !session_check_is_due(portal, session, SESSION_CHECK_MS)) {
-        renew(portal, request, session); /* A watch may have made the last check. */
+        renew(portal, request, session); /* A watch call may have checked it without renewing. */
         then(portal, request);
         return;
     }

@@ -31,7 +31,7 @@ enum {
 
 #define SESSION_FAMILY_MS (UINT64_C(180) * 24 * 3600 * 1000) /* The life of a long session. */
 
-/* These values are stored in tickets, so they must not change. */
+/* Which code of the printed card was entered. Cookies store these values: never change them. */
 enum card_proof {
     CARD_PROOF_NONE,
     CARD_PROOF_DECLINED, /* The person has asked for the roles of a family alone. */
@@ -53,25 +53,25 @@ struct portal_session {
     char login[SESSION_LOGIN_SIZE];
     char agent[SESSION_AGENT_SIZE]; /* The browser's User-Agent. */
     char address[SESSION_ADDRESS_SIZE];
-    uint64_t browser;   /* The number in the browser's mark (keys_mark()). Known after sign-in. */
+    uint64_t browser;   /* The browser's id, from its token (keys_mark()). Known after sign-in. */
     bool is_unrecorded; /* A staff session whose SessionBegun may not be in the journal yet. */
     /* The person has signed in by a one-time code, and may only set a password. */
     bool needs_password;
     bool by_proxy; /* A proxy has signed the person in, and says so with each request. */
-    bool by_mail;  /* The code came by e-mail, so the credential may be one that has expired. */
+    bool by_mail;  /* Signed in by an e-mailed code, so an expired password is accepted. */
     bool stays;    /* The long session of a family. */
-    /* If not 0, the session has only family roles, because it is a long session or has shown no
-     * card. The value is the zhurnal.v1.Role for requests that name none. 0: it has all roles. */
+    /* 0: the session has all of the person's roles. Otherwise it has only family roles (a long
+     * session, or no card code given), and this is its default zhurnal.v1.Role. */
     uint8_t family_role;
     struct session_card card;
-    /* At the last check, this member of the staff had given no code, or only a reserve code. */
+    /* At the last check: this staff member gave no card code; or only a read-only reserve code. */
     bool lacks_code, only_reads;
-    /* From its newest ticket: the expiry since 1970 UTC, the cluster's epoch, and the portal that
-     * signed it. If ends_ms is 0, the session has no ticket and ends with this table. */
+    /* From the session's newest signed cookie: its expiry since 1970 UTC, the cluster's epoch, and
+     * the portal that signed it. If ends_ms is 0, there is none, and a restart ends the session. */
     int64_t ends_ms;
     uint64_t epoch;
     uint8_t issuer[SESSION_ISSUER_SIZE];
-    /* The other portals that have signed a ticket from which this one was renewed. */
+    /* The other portals that have signed earlier cookies of this session. */
     uint8_t former_issuers[SESSION_FORMER_ISSUERS_MAX][SESSION_ISSUER_SIZE];
     uint8_t former_count;
     bool is_confirmed;   /* The journal has confirmed the session. Until then it gives no access. */
@@ -80,16 +80,16 @@ struct portal_session {
      * ends. */
     uint8_t credential[SHA256_SIZE];
     uint64_t checked_ms; /* When the journal was last asked about the session. */
-    /* nodes_old_reads() before the last answer that the session is valid. If that count has grown,
-     * the portal was cut off, and the password may have ended meanwhile. */
+    /* The count of stale reads (nodes_old_reads()) when the session was last confirmed. If it has
+     * grown, the portal was cut off, and may have missed a change of the password. */
     uint64_t old_reads;
-    int64_t began_ms; /* Since 1970 UTC. */
+    int64_t began_ms; /* When the session began, since 1970 UTC. */
     uint64_t seen_ms;
     struct read_priority priority;
     uint8_t token_sha256[SHA256_SIZE];
     TAILQ_ENTRY(portal_session) bucket;    /* The sessions in the same hash bucket. */
     TAILQ_ENTRY(portal_session) age;       /* All sessions, the least recently used first. */
-    TAILQ_ENTRY(portal_session) of_person; /* In the same order. */
+    TAILQ_ENTRY(portal_session) of_person; /* Listed by person, least recently used first. */
 };
 
 TAILQ_HEAD(session_list, portal_session);

@@ -173,7 +173,8 @@ void settings_take_password(struct portal *portal, struct http_request *request)
             "Пароль слишком длинный. В нём может быть до 100 русских букв или до 200 латинских.");
         free(renewal);
     } else if (old == NULL && !session->needs_password) {
-        /* The form after a code has no old password. It gets here if its first answer was lost. */
+        /* After a sign-in by code, the form asks for no old password. It gets here if it is sent
+         * again because the first answer was lost. */
         answer_code(request, GRPC_INVALID_ARGUMENT,
             "Введите прежний пароль. Если такого поля нет, новый пароль уже сохранён: обновите "
             "страницу.");

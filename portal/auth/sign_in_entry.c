@@ -109,7 +109,7 @@ static void note_unrecorded(struct sign_in_attempt *attempt, bool is_unrecorded)
     }
 }
 
-/* A SessionBegun that is recorded twice does no harm. */
+/* If the outcome is unknown, the SessionBegun is tried again later. A duplicate does no harm. */
 static void end_attempt(void *arg, const struct nodes_answer *answer)
 {
     if (answer->code != GRPC_OK && answer->code != GRPC_CANCELLED &&

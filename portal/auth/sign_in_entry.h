@@ -13,11 +13,11 @@ enum { SIGN_IN_DEVICE_SIZE = 64 };
 void sign_in_entry_begin(
     struct nodes *cluster, struct sessions *sessions, const struct portal_session *session);
 
-/* Replaces sign_in_entry_begin(): records a SessionBegun that draws a code of the card. done gets
- * Append's answer, perhaps at once. The session needs only school, person, id, agent, browser. */
+/* Like sign_in_entry_begin(), but its SessionBegun selects which card code to ask for. done gets
+ * Append's answer, perhaps at once. session needs only school, person, id, agent, browser. */
 void sign_in_entry_draw(
     struct nodes *cluster, const struct portal_session *session, nodes_cb done, void *arg);
-/* Records that the session has given its drawn code. Otherwise it is listed as unfinished. */
+/* Records that the requested card code was entered. Until then the sign-in shows as unfinished. */
 void sign_in_entry_confirm(struct nodes *cluster, const struct portal_session *session);
 
 /* Writes for example "Android, Chrome", or "" if the agent names no known system or browser. No

@@ -24,16 +24,16 @@ struct ending {
 
 struct sign_outs {
     struct portal *portal;
-    /* The endings are numbered from 0, and are recorded in this order. Recorded ones stay in the
-     * ring until their place is needed, because a node that is cut off may lack them. */
+    /* The sign-outs, numbered from 0 and recorded in that order. Recorded ones stay in the ring
+     * until their slot is needed, because a node that is cut off may not know them. */
     struct ending ring[SIGN_OUT_MAX];
     uint64_t count, recorded;
-    uint64_t saved; /* The file has the endings below this number that were unrecorded then. */
+    uint64_t saved; /* Sign-outs below this number are recorded, or saved in the file. */
     bool is_sending;
     uint64_t retry_ms;
     uv_timer_t timer;
     bool is_closed;
-    char path[CONFIG_TEXT_SIZE + LINE_SIZE]; /* Empty: there is no file. */
+    char path[CONFIG_TEXT_SIZE + LINE_SIZE]; /* The file of unrecorded sign-outs, or "". */
 };
 
 static struct ending *at(struct sign_outs *sign_outs, uint64_t number)
@@ -106,7 +106,7 @@ static void answer(struct ending *ending)
     }
 }
 
-/* If the save_ms of a waiting ending has come, saves all waiting endings and answers them. */
+/* If a sign-out is still unrecorded at its save_ms, saves all such to the file and answers them. */
 static void save_late(struct sign_outs *sign_outs, uint64_t now_ms)
 {
     uint64_t first =
@@ -131,7 +131,7 @@ static void on_recorded(void *arg, const struct nodes_answer *result)
         sign_outs->retry_ms = uv_now(sign_outs->portal->loop) + RETRY_MS;
         return;
     }
-    if (result->code != GRPC_OK) { /* The journal would refuse it again. */
+    if (result->code != GRPC_OK) { /* No retry: the journal would refuse the entry again. */
         (void)fprintf(stderr,
             "zhurnal-portal: school %" PRIu64 ": the end of a session is not recorded: %s\n",
             sign_outs->portal->config.school, result->sentence);
@@ -147,7 +147,7 @@ static void on_recorded(void *arg, const struct nodes_answer *result)
     record_next(sign_outs);
 }
 
-/* Each attempt has a new id, because an ending that is recorded twice does no harm. */
+/* Records the next sign-out. Each attempt has a new entry id, since a duplicate does no harm. */
 static void record_next(struct sign_outs *sign_outs)
 {
     struct draft_builder builder;

@@ -1,14 +1,14 @@
-/* Sessions that were ended at this portal. Their cookies would still be valid, so each ending is
- * recorded as SessionEnded, where all portals find it. While the cluster accepts no entry, the
- * ending waits in a file beside the file `orders`. Threads: the loop's. */
+/* Sign-outs ("endings") at this portal. The session's cookie would still be valid, so each is
+ * recorded as SessionEnded, where all portals find it. While the cluster accepts no entry, it waits
+ * in a file beside the file of signed settings. Threads: the loop's. */
 #ifndef PORTAL_AUTH_SIGN_OUT_H
 #define PORTAL_AUTH_SIGN_OUT_H
 
 #include "portal/api/context.h"
 
 enum {
-    SIGN_OUT_MAX = 4096, /* Endings per school. Above this, the oldest recorded one is dropped. */
-    SIGN_OUT_ANSWER_MS = 2000, /* How long a request waits for its ending to be recorded. */
+    SIGN_OUT_MAX = 4096, /* Sign-outs kept per school. The oldest recorded one is dropped first. */
+    SIGN_OUT_ANSWER_MS = 2000, /* How long the answer waits for a sign-out to be recorded. */
 };
 
 /* Resumes recording the endings that are in the file. Returns NULL if there is no memory. */

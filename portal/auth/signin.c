@@ -83,7 +83,7 @@ json_t *signin_describe_own(const struct portal *portal, const struct portal_ses
     const struct keys_owner owner = {.school = session->school, .person = session->person};
     json_t *object = signin_describe(session);
     proxy_describe(portal, session->by_proxy, object);
-    if (session->lacks_code) { /* The key would open her drafts and marks in a shared browser. */
+    if (session->lacks_code) { /* No key without the card code: it decrypts stored marks. */
         return object;
     }
     keys_browser_key(&portal->keys, &owner, key);
@@ -93,7 +93,8 @@ json_t *signin_describe_own(const struct portal *portal, const struct portal_ses
     return object;
 }
 
-/* Root on the members can move the journal to another CA, so the heads must be told of that. */
+/* Adds a warning for head teachers if the cluster has recently moved to another certificate
+ * authority. They must know, because whoever is root on the nodes can make that move. */
 static void add_takeover(const struct portal_shared *shared, json_t *object)
 {
     const struct signed_setting *takeover = signed_settings_takeover(trust_settings(shared->trust));
@@ -118,7 +119,7 @@ void signin_take_school(struct portal *portal, struct http_request *request)
     if (portal->closed_day != 0) {
         (void)json_object_set_new(object, "closedDay", json_integer(portal->closed_day));
     }
-    /* A head's browser asks every minute. That must not keep an idle session alive. */
+    /* Only peek: a head teacher's browser asks every minute, and must not keep a session alive. */
     const struct portal_session *session =
         sessions_peek(&portal->sessions, cookies_get(portal, request, COOKIE_SESSION));
     if (session != NULL && session->is_confirmed) {
@@ -139,7 +140,7 @@ void signin_refuse_family(struct http_request *request)
             .russian = "Этот вход открывает только дневник. Для работы войдите заново."});
 }
 
-/* The status is not 401 while no card number can be drawn: signing in again would not help. */
+/* The status is 401 only if a node is up to date. Otherwise signing in again would not help. */
 void signin_refuse_sending(const struct portal *portal, struct http_request *request)
 {
     char why[NODES_WHY_SIZE];
@@ -154,7 +155,7 @@ void signin_refuse_sending(const struct portal *portal, struct http_request *req
 void signin_keep_out(struct http_request *request, const struct accounts_found *found)
 {
     if (found->code == GRPC_RESOURCE_EXHAUSTED && found->wait_s == 0) {
-        answer_overload(request, ANSWER_OVERLOAD_S); /* The attempt has not counted. */
+        answer_overload(request, ANSWER_OVERLOAD_S); /* It does not count as a failed sign-in. */
         return;
     }
     const char *russian = found->wait_s > 0

@@ -13,7 +13,7 @@ struct accounts_found;
  * before a route's function is called. */
 struct portal_session *signin_session(struct portal *portal, const struct http_request *request);
 
-/* GET /api/school: what the sign-in page and the frame need to know. */
+/* GET /api/school: the facts about the school for the sign-in page and the app around each page. */
 void signin_take_school(struct portal *portal, struct http_request *request);
 
 /* Answers with the reason why a password was not accepted. */
@@ -29,7 +29,7 @@ struct json_t *signin_describe(const struct portal_session *session);
 struct json_t *signin_describe_own(
     const struct portal *portal, const struct portal_session *session);
 
-/* Since 1970 UTC. */
+/* The wall-clock time, in milliseconds since 1970 UTC. */
 int64_t signin_now_ms(void);
 
 #endif

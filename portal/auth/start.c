@@ -24,7 +24,7 @@ struct start {
     struct http_request *request;
     struct places *places;
     json_t *object;
-    struct buffer answers; /* The members of the object `start`, as JSON. */
+    struct buffer answers; /* The results of the reads, as JSON members for the answer's "start". */
     bool lacks_memory;
     unsigned awaited;
     struct start_read reads[START_READS];
@@ -82,7 +82,7 @@ static void on_start_read(void *arg, const struct nodes_answer *answer)
     count_down(read->start);
 }
 
-/* Each read is translated like a browser's call, so a session without its code gains nothing. */
+/* The reads are checked like a browser's calls: a session without its card code gains nothing. */
 static void begin_reads(
     struct start *start, struct nodes *cluster, const struct portal_session *session)
 {

@@ -9,8 +9,8 @@
 
 struct json_t; /* jansson's. */
 
-/* Answers now or later, and releases `object`, which comes from signin_describe_own(). The session
- * may end meanwhile. */
+/* Sends the session's description `object`, from signin_describe_own(), and releases it. The answer
+ * may be sent later, and the session may end meanwhile. */
 void start_answer(struct portal *portal, struct http_request *request,
     const struct portal_session *session, struct json_t *object);
 

@@ -20,11 +20,11 @@
 struct question {
     struct portal *portal;
     struct http_request *request;
-    struct portal_session of; /* As the token describes it. */
-    /* What the device says it has stored. It is believed, since it deletes the pages itself. */
+    struct portal_session of; /* The session, as the device's token describes it. */
+    /* What the device says about its stored pages. It is trusted: only it can delete them. */
     uint64_t blocked_index;
     bool is_of_staff;
-    json_t *children; /* Their ids, as strings. NULL: the device names none. */
+    json_t *children; /* The ids of the children whose pages it stores, as strings, or NULL. */
 };
 
 static void free_question(struct question *question)
@@ -94,7 +94,8 @@ static void on_access(void *arg, const struct nodes_answer *result)
     }
 }
 
-/* Below the level of SessionEnded, or after a restore, the session may have been signed out. */
+/* Whether the session has merely expired, and was certainly not signed out. That cannot be known
+ * after a restore, or at a feature level without SessionEnded. */
 static bool has_only_run_out(const struct question *question, const struct accounts_found *found)
 {
     const struct portal_session *of = &question->of;
@@ -150,7 +151,7 @@ void stored_pages_take(struct portal *portal, struct http_request *request)
         answer(question, false);
         return;
     }
-    /* A person who signs in by a proxy has no password, only a code that may have expired. */
+    /* may_be_expired: a user of a sign-in proxy has no password, only a code that may expire. */
     const struct accounts_attempt attempt = {.login = question->of.login,
         .session = question->of.id,
         .device = question->of.card.device,

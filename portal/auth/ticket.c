@@ -8,8 +8,8 @@
 
 enum {
     VERSION = 1,
-    VERSION_WITH_FORMER = 2, /* Written only if needed, because 0.2.0 cannot read it. */
-    VERSION_WITH_CARD = 3,   /* Also only if needed. It has the count of former issuers too. */
+    VERSION_WITH_FORMER = 2, /* Adds earlier signers. Only if needed: 0.2.0 cannot read it. */
+    VERSION_WITH_CARD = 3,   /* Adds the card's fields to version 2. Written only if needed. */
     NUMBERS = 6,
     CARD_SIZE = 2 * sizeof(uint64_t) + sizeof(uint16_t) + 1,
     /* Version, flags, family role, the login's length, numbers, credential, issuer. */

@@ -9,7 +9,7 @@
 
 enum {
     TICKET_SIGNATURE_MAX = 144,
-    TICKET_TEXT_SIZE = 672, /* In base64, with the NUL. */
+    TICKET_TEXT_SIZE = 672, /* The size of a ticket as base64 text, with the NUL. */
 };
 
 struct ticket_signature {

@@ -63,7 +63,7 @@ static void spell_character(struct spelled *out, int32_t character, enum spellin
     const int32_t letter = (small == L'ё' ? L'е' : small) - L'а';
     if (character <= '~') {
         add_key(out, character);
-    } else if (letter < 0 || letter >= LETTERS) { /* Repetitions and sequences are preserved. */
+    } else if (letter < 0 || letter >= LETTERS) { /* Map to ASCII, keeping repeats and sequences. */
         add_key(out, '!' + character % ('~' - ' '));
     } else if (spelling == BY_KEYS) {
         add_key(out, small == character ? KEYS[letter] : utf8proc_toupper(KEYS[letter]));

@@ -59,7 +59,7 @@ static void make_secret(const struct feed *feed, uint8_t secret[SECRET_SIZE])
     keys_calendar(&feed->portal->keys, &owner, feed->pupil, feed->made_at_ms, secret + AT_MAC);
 }
 
-/* False: no portal of this school has made the secret. So a stranger causes no call to a node. */
+/* Parses the secret in a calendar's URL, and checks its HMAC. So a forged URL reaches no node. */
 static bool read_secret(struct feed *feed, const char *name)
 {
     char digits[SECRET_DIGITS + 1] = "";
@@ -85,7 +85,7 @@ static bool read_secret(struct feed *feed, const char *name)
 struct asking {
     int days_back, days_ahead;
     uint64_t min_index;
-    nodes_cb done; /* It frees its argument, which is a copy of the feed. */
+    nodes_cb done; /* Gets the diary. It must free its argument, which is a copy of the feed. */
 };
 
 static void ask_diary(const struct feed *wanted, const struct asking *asking)
@@ -135,7 +135,7 @@ static void on_calendar(void *arg, const struct nodes_answer *answer)
     const Zhurnal__V1__GetDiaryResponse *diary = answer->message;
     bool is_refused = answer->code == GRPC_PERMISSION_DENIED || answer->code == GRPC_NOT_FOUND;
     if (answer->as_of_ms != 0 || (diary == NULL && !is_refused) ||
-        (diary != NULL && diary->level == 0)) { /* A node of an older version has no hours. */
+        (diary != NULL && diary->level == 0)) { /* An older node does not fill in `hours`. */
         refuse(feed->request, GRPC_UNAVAILABLE);
     } else if (diary == NULL || diary->calendar_made_at_ms != feed->made_at_ms) {
         refuse(feed->request, GRPC_NOT_FOUND);
@@ -160,7 +160,7 @@ void calendar_feed_take(struct portal *portal, struct http_request *request)
         refuse(request, GRPC_NOT_FOUND);
         return;
     }
-    /* Somebody who has the address can use up only half of the places of its owner. */
+    /* Count the request as its owner's, but let it use only half of his limit of open calls. */
     const struct portal_session owner = {.school = portal->config.school, .person = wanted.person};
     struct feed *feed =
         calls_admit(portal, request, &owner, SHARE_OF_WATCH) ? malloc(sizeof *feed) : NULL;

@@ -17,8 +17,8 @@ enum { LINE_OCTETS = 75, TEXT_SIZE = 160 };
 struct ical {
     FILE *out;
     size_t column;     /* The octets of the present line. */
-    size_t paragraphs; /* The paragraphs of the present description. */
-    bool has_works;    /* Each planned work has an hour. Otherwise it is shown as its homework. */
+    size_t paragraphs; /* How many paragraphs the current event's DESCRIPTION has so far. */
+    bool has_works; /* The diary lists planned works (tests). Otherwise they appear as homework. */
 };
 
 /* ---- content lines ---- */
@@ -287,7 +287,8 @@ char *ical_write(const Zhurnal__V1__GetDiaryResponse *diary, const struct ical_o
     put_line(&ical, "REFRESH-INTERVAL;VALUE=DURATION", "PT1H");
     put_line(&ical, "X-PUBLISHED-TTL", "PT1H");
     for (size_t i = 0; i < diary->n_hours; i++) {
-        /* Level 1 accepted invalid days. Homework without its lesson is at the next lesson. */
+        /* Skip invalid days, which feature level 1 accepted. Also skip homework whose lesson does
+         * not take place: it is listed at the next lesson. */
         if (civil_day_exists(diary->hours[i]->day) && !diary->hours[i]->lesson_is_off) {
             put_event(&ical, diary, diary->hours[i], of);
             events++;

@@ -8,10 +8,10 @@
 
 struct ical_of {
     uint64_t school, pupil;
-    int64_t now_ms; /* Since 1970 UTC. */
+    int64_t now_ms; /* The current time, since 1970 UTC. */
 };
 
-/* `diary` must have the field `hours`. The caller frees the text. NULL: out of memory. */
+/* Returns the calendar's text, to be freed, or NULL without memory. diary must include `hours`. */
 char *ical_write(const Zhurnal__V1__GetDiaryResponse *diary, const struct ical_of *of);
 
 #endif

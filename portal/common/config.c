@@ -216,7 +216,7 @@ static void check_schools(struct portal_config *config, struct config_file *file
     }
 }
 
-/* Earlier releases had no sign_out, and their configurations must still start. */
+/* Checks [proxy]. Without bound_logins, a missing sign_out only warns: old files must start. */
 static void check_proxy(const struct portal_config *config, struct config_file *file)
 {
     static const char stays_in[] =
@@ -268,7 +268,7 @@ void portal_config_read(struct portal_config *config, struct config_file *file)
     config_set_defaults(portal_config_keys, config);
     config_file_read(file, portal_config_keys, config);
     memcpy(config->configured, file->configured, sizeof config->configured);
-    /* Lists are reported without values, but a replacement machine needs the sub-names. */
+    /* The report omits the values of lists. Add these, because a replacement machine needs them. */
     for (unsigned i = 0; i < config->sub_name_count; i++) {
         config_keys_add(config->configured, "portal", "sub_name", config->sub_names[i]);
     }

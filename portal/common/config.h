@@ -11,7 +11,7 @@
 enum {
     CONFIG_NAME_SIZE = 264,    /* For a host with its port, a header or an e-mail address. */
     CONFIG_TEXT_SIZE = 4096,   /* For a path or a URL. */
-    CONFIG_WATCHES_MAX = 2500, /* The other connections remain for waiting reads and for saves. */
+    CONFIG_WATCHES_MAX = 2500, /* Limits watches, to leave connections for reads and saves. */
     CONFIG_NODES_MAX = 9,
     CONFIG_SCHOOLS_MAX = 200, /* The most schools that one portal serves. */
     CONFIG_KEY_PATH_SIZE = 512,
@@ -34,17 +34,17 @@ struct mailbox;
 /* Each school has a copy, with its own school, address, spool and contacts. */
 struct portal_config {
     uint64_t school;              /* 0: the portal serves all schools, each under its prefix. */
-    struct contacts *contacts;    /* Not read from the file: see contacts.h. */
+    struct contacts *contacts;    /* Current node addresses and certificate. Not from the file. */
     struct portal_address listen; /* The address to which browsers connect. */
     /* The portal's public address, such as "https://journal.example/". In a school's copy it is
      * that school's address, with a slash at its end. Empty: it is not known. */
     char address[CONFIG_TEXT_SIZE];
-    /* If several machines serve that name, each has a name of its own below it, perhaps with a
-     * port: "a.journal.example". None: only one address serves the name. */
+    /* If several machines serve the host of `address`, each has its own host name below it, perhaps
+     * with a port: "a.journal.example". The list is empty if there is only one. */
     char sub_names[CONFIG_NODES_MAX][CONFIG_NAME_SIZE];
     unsigned sub_name_count;
-    char own_sub_name[CONFIG_NAME_SIZE]; /* One of sub_names, or "". */
-    char key[CONFIG_TEXT_SIZE];          /* The file of `zhurnal-portal init`. */
+    char own_sub_name[CONFIG_NAME_SIZE]; /* This machine's name among sub_names, or "". */
+    char key[CONFIG_TEXT_SIZE]; /* The path of the key file that `zhurnal-portal init` makes. */
     /* The keys of schools that had a portal of their own before. */
     struct school_key school_keys[CONFIG_SCHOOLS_MAX];
     unsigned school_key_count;
@@ -53,7 +53,7 @@ struct portal_config {
      * in. Empty: there is no such header. */
     char address_header[CONFIG_NAME_SIZE];
     char login_header[CONFIG_NAME_SIZE];
-    bool bound_logins; /* login_header opens only accounts bound to its name: auth/proxy.h. */
+    bool bound_logins; /* The name in login_header must be linked to an account: auth/proxy.h. */
     char sign_out[CONFIG_TEXT_SIZE]; /* The address that ends the proxy's session, or "". */
     char web[CONFIG_TEXT_SIZE]; /* Files are read from this directory; empty: from the program. */
     /* The certificate that browsers see; empty: plain HTTP, on loopback only. */
@@ -61,8 +61,8 @@ struct portal_config {
 
     /* The URLs of the servers for notifications. Empty: the channel has no server. */
     char smtp[CONFIG_TEXT_SIZE], sms[CONFIG_TEXT_SIZE], app[CONFIG_TEXT_SIZE];
-    char push[CONFIG_NAME_SIZE]; /* "mailto:…", which push services see. Empty: no pushes. */
-    char push_hosts[CONFIG_TEXT_SIZE]; /* See push_address.h. */
+    char push[CONFIG_NAME_SIZE]; /* The "mailto:…" contact for push services. Empty: no pushes. */
+    char push_hosts[CONFIG_TEXT_SIZE]; /* The allowed push services: see push_address.h. */
     char sender[CONFIG_NAME_SIZE];     /* The address from which e-mails come. */
     char netrc[CONFIG_TEXT_SIZE]; /* A file with names and passwords for these servers, or "". */
     char spool[CONFIG_TEXT_SIZE]; /* The directory of claimed notifications. */
@@ -70,14 +70,14 @@ struct portal_config {
     uint64_t daily_limit;         /* E-mails a day from the sender. 0: no limit. */
     struct sms_setting of_sms;
     struct app_setting of_app;
-    struct mailbox *mailbox; /* Not read from the file: see mailbox.h. */
-    /* These fields are not read from the file: see cluster_mail.h. */
+    struct mailbox *mailbox; /* Tracks the daily limit of e-mails. Not read from the file. */
+    /* These fields come from the cluster's signed settings (cluster_mail.h), not from the file. */
     char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp, or "". */
     bool needs_confirmation;  /* Notifications are sent only in the epoch confirmed_epoch. */
-    uint64_t confirmed_epoch; /* 0: none. */
+    uint64_t confirmed_epoch; /* The epoch for which sending was confirmed. 0: none. */
 
     uint64_t watches_max;  /* Open pages that may hold a connection, of all schools together. */
-    int64_t alert_wait_ms; /* The unit of all delays of the e-mails to the administrator. */
+    int64_t alert_wait_ms; /* All delays of alert e-mails are multiples of this time. */
 
     char nodes[CONFIG_NODES_MAX][CONFIG_NAME_SIZE]; /* HOST:PORT */
     unsigned node_count;
@@ -86,7 +86,7 @@ struct portal_config {
         certificate_key[CONFIG_TEXT_SIZE];
     /* The file of signed settings. The portal keeps its other files beside it. Empty: no files. */
     char settings[CONFIG_TEXT_SIZE];
-    char configured[CONFIG_KEYS_SIZE]; /* What the file sets: see config_keys.h. */
+    char configured[CONFIG_KEYS_SIZE]; /* The keys that the file sets: see config_keys.h. */
 };
 
 extern const struct config_key portal_config_keys[];

@@ -41,10 +41,10 @@ struct call {
     unsigned node;  /* The node that is being asked. */
     unsigned tried; /* Has a bit for each node that was asked. */
     bool has_old;
-    struct old_node old;     /* The best node among those that refused as too old. */
-    int64_t as_of_ms;        /* Not 0: that node is asked again, without a limit of age. */
-    uint64_t again_until_ms; /* Until then, all nodes are retried after a pause. */
-    unsigned doublings;      /* How often that pause has doubled. */
+    struct old_node old; /* The most up-to-date node among those whose data was too old. */
+    int64_t as_of_ms;    /* Not 0: old.node is asked for its stale data, which is of this time. */
+    uint64_t again_until_ms; /* Until then, a call that failed at all nodes pauses and retries. */
+    unsigned doublings;      /* How often the pause between retries has doubled. */
     uv_timer_t pause;
     nodes_cb done;
     void *arg;
@@ -254,8 +254,8 @@ static bool go_on(struct call *call)
         uv_timer_start(&call->pause, on_paused, pause_ms, 0) == 0;
 }
 
-/* A node that only passes writes on to the leader may fail at reads. So a success does not make it
- * the current one. */
+/* Handles the end of an attempt. A success does not make the node the one that is asked first: a
+ * node that can forward writes to the leader may still fail at reads. */
 static void on_status(struct rpc_stream *stream, const struct rpc_result *result)
 {
     struct call *call = rpc_stream_user(stream);
@@ -382,7 +382,7 @@ static bool has_fresh_node_left(const struct call *call)
     return false;
 }
 
-/* An upload is not moved: on a slow line, the upload itself may have delayed the probe. */
+/* An upload stays at its node: on a slow line, the upload itself may make the node seem silent. */
 void nodes_leave(const struct nodes_link *node)
 {
     struct call *call;
@@ -400,7 +400,7 @@ void nodes_leave(const struct nodes_link *node)
 
 /* All nodes are asked at once: the leader is among them, and knows what was acknowledged. */
 struct survey {
-    unsigned open; /* Questions without an answer. */
+    unsigned open; /* How many nodes have not answered yet. */
     uint64_t index;
     nodes_newest_cb done;
     void *arg;

@@ -17,7 +17,7 @@
 
 enum {
     NODES_REPLY_MAX = 32 << 20,
-    /* A call's time-out. Each node gets an equal part, as one may hang, but all for a report. */
+    /* A call's time-out. It is split among the nodes, as one may hang. For a report it is not. */
     NODES_TIMEOUT_MS = 30000,
     NODES_APPEND_MS = 20000,
     NODES_SLOW_APPEND_MS = 40000, /* Replaces NODES_APPEND_MS if a node reports slow links. */
@@ -29,11 +29,11 @@ enum {
 struct nodes;
 struct rpc_channel;
 
-/* Valid until the callback returns. */
+/* The result of a call. It is valid until the callback returns. */
 struct nodes_answer {
     enum grpc_code code;
     const char *sentence;
-    const char *russian;  /* Only if the portal itself refuses the request: request_limits.h. */
+    const char *russian;  /* A message for the user, only with a refusal by request_limits.h. */
     struct bytes details; /* A google.rpc.Status, or empty. */
     /* The encoded reply, if code is GRPC_OK. The messages of a stream are concatenated: protobuf
      * reads them as one, with all their repeated fields. */
@@ -45,7 +45,7 @@ struct nodes_answer {
     bool is_overload; /* The portal itself is too busy. It has written nothing to a node. */
     bool has_age;     /* False: the node is of an older version, and may lag without saying so. */
     uint64_t age_ms;  /* The data's age, as the node reports it. UINT64_MAX: unknown. */
-    /* Not 0: no node is fresh, and the answer shows the journal at this time since 1970 UTC. */
+    /* Not 0: all nodes have stale data, and the answer is as of this time since 1970 UTC. */
     int64_t as_of_ms;
 };
 typedef void (*nodes_cb)(void *arg, const struct nodes_answer *answer);

@@ -83,7 +83,7 @@ enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const Protobuf
 {
     struct call call = {.caller = caller, .type = api_method_of(request).response, .arena = arena};
     caller->sentence[0] = '\0';
-    (void)nodes_follow(caller->cluster, NULL); /* The loop has not run since the last call. */
+    (void)nodes_follow(caller->cluster, NULL); /* Apply new addresses: the loop has been idle. */
     nodes_call_encoded(caller->cluster, request, on_answer, &call);
     while (!call.is_done) {
         if (atomic_load(&caller->is_stopped)) {

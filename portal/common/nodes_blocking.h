@@ -16,9 +16,8 @@ struct nodes_blocking {
     uv_timer_t timer;
     struct nodes *cluster;
     atomic_bool is_stopped;
-    char
-        sentence[NODES_BLOCKING_SENTENCE_SIZE]; /* What the cluster said to the last call, or "". */
-    bool has_verdict;                           /* The journal itself has refused the last call. */
+    char sentence[NODES_BLOCKING_SENTENCE_SIZE]; /* The last call's status message, or "". */
+    bool has_verdict;                            /* The journal itself has refused the last call. */
 };
 
 int nodes_blocking_open(

@@ -1,4 +1,4 @@
-/* The connections to the nodes. They follow the contacts (contacts.h). */
+/* Opens and closes the connections to the nodes as their addresses change (contacts.h). */
 #include "base/endpoint.h"
 #include "base/time_units.h"
 #include "base/uuid.h"
@@ -96,7 +96,7 @@ static void close_link(struct nodes_link *node)
     }
 }
 
-/* A place is free when all calls on its last channels have ended. */
+/* Connects to a node in a free slot. A slot is free when all calls on its old channels ended. */
 static int open_link(struct nodes *cluster, const char *address, struct error *err)
 {
     for (unsigned i = 0; i < CONTACTS_NODES_MAX; i++) {

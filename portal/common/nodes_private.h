@@ -8,7 +8,6 @@
 
 #include <sys/queue.h>
 
-/* What the last probe has found. */
 enum probed_state {
     PROBED_FRESH,   /* A node also has this state before its first probe. */
     PROBED_REFUSES, /* The node's data is too old or unreadable. It says so at once. */
@@ -18,8 +17,8 @@ enum probed_state {
 struct nodes_link {
     struct nodes *cluster;
     char address[CONFIG_NAME_SIZE];
-    struct rpc_channel *channel;       /* NULL: this place is not used. */
-    struct rpc_channel *watch_channel; /* For watches and reports, to block no call. May be NULL. */
+    struct rpc_channel *channel;       /* For ordinary calls. NULL: this slot has no node. */
+    struct rpc_channel *watch_channel; /* Keeps watches and reports apart from calls. Or NULL. */
     unsigned closing;                  /* Channels that were closed, and may still call back. */
     char why[NODES_WHY_SIZE];          /* The last failure of the connection. */
     enum probed_state probed_state;
@@ -28,8 +27,8 @@ struct nodes_link {
     bool has_answered; /* The node answered the last probe, perhaps with a refusal. */
     bool is_untrusted; /* A certificate was refused, and the node has not answered since. */
     bool is_asked_for_epoch;
-    uint64_t epoch;  /* As the node reported on this connection. 0: not yet. */
-    bool slow_links; /* As the node last reported. */
+    uint64_t epoch;  /* The epoch that the node reported on this connection. 0: not yet. */
+    bool slow_links; /* The node last reported that it uses the timers for slow networks. */
     LIST_HEAD(, nodes_watch) watches;
     unsigned watch_count;
     uint64_t shunned_until_ms; /* New watches avoid the node until then: one failed there. */
@@ -42,7 +41,7 @@ struct nodes {
     uv_timer_t follower;
     struct tls_context *tls;
     struct nodes_link nodes[CONTACTS_NODES_MAX];
-    unsigned count;   /* Places with this index or higher were never used. */
+    unsigned count;   /* The slots of `nodes` from this index on were never used. */
     unsigned current; /* The node that is asked first. If it fails, the next becomes current. */
     bool is_closed;
     bool slow_links; /* Some node reports slow links. Then all nodes get more time. */
@@ -51,18 +50,18 @@ struct nodes {
     uint64_t old_data_ms; /* For how long old data may be read. 0: never. */
     uint64_t fresh_ms;    /* The last fresh answer, by CLOCK_BOOTTIME. 0: none since the start. */
     uint64_t old_reads;
-    bool is_cut_off; /* Old data was read, and no fresh answer has come since. */
+    bool is_cut_off; /* Stale data was read, and no node has answered with fresh data since. */
     uint64_t epoch;
-    uint64_t epoch_changed_ms; /* By uv_now(). 0: it is the first since the start. */
+    uint64_t epoch_changed_ms; /* When `epoch` last changed, by uv_now(). 0: never. */
     LIST_HEAD(, call) calls;
 };
 
 /* A node that has refused a read because its data is too old. */
 struct old_node {
     unsigned node;
-    uint64_t index;    /* How far it has applied the log. */
-    uint64_t age_ms;   /* May be RPC_AGE_UNKNOWN. */
-    int64_t newest_ms; /* The time of its newest entry. */
+    uint64_t index;    /* The last log index that the node has applied. */
+    uint64_t age_ms;   /* The age of the node's data. May be RPC_AGE_UNKNOWN. */
+    int64_t newest_ms; /* The time of the node's newest entry. */
 };
 
 /* nodes.c */
@@ -88,7 +87,7 @@ void nodes_note_read(struct nodes_link *node, const struct rpc_result *result);
 bool nodes_is_too_old(const struct rpc_result *result, struct old_node *old);
 /* Returns a time (since 1970 UTC, never 0) before which the node has all acknowledged entries. */
 int64_t nodes_as_of_ms(const struct old_node *old);
-/* Whether the setting old_data still allows reading this node's stale data. */
+/* Whether this node's stale data is within the age that the configuration's old_data allows. */
 bool nodes_may_read(const struct nodes *cluster, const struct old_node *old);
 
 /* nodes_watch.c */

@@ -11,7 +11,7 @@
 
 /* ---- old data ---- */
 
-/* Only these codes prove freshness: a node may give other refusals before it checks its age. */
+/* Whether the node's data is up to date. Other refusals may come before it checks the age. */
 static bool is_fresh(const struct rpc_result *result)
 {
     return result->code == GRPC_OK || result->code == GRPC_NOT_FOUND;
@@ -50,9 +50,9 @@ int64_t nodes_as_of_ms(const struct old_node *old)
     return ms > 0 ? ms : 1;
 }
 
-/* A restart of the portal must not restart the old_data period. So if there was no fresh answer
- * since the start, the period counts from the data's own time. Otherwise the newest entry's time is
- * not used, because in the holidays it is old although nothing is missing. */
+/* Stale data may be read for old_data_ms after the last fresh answer. A restart of the portal must
+ * not extend that, so without such an answer the time counts from the data's own time. That is only
+ * a fallback: in the holidays the newest entry is old although nothing is missing. */
 bool nodes_may_read(const struct nodes *cluster, const struct old_node *old)
 {
     uint64_t most = cluster->old_data_ms;

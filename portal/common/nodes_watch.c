@@ -1,4 +1,4 @@
-/* Watches, spread over the nodes whose data is fresh. */
+/* Spreads watches (streams that report new entries) over the nodes whose data is up to date. */
 #include "portal/common/nodes_private.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -55,8 +55,9 @@ static unsigned state_of(const struct nodes_link *node)
     return uv_now(node->cluster->loop) < node->shunned_until_ms ? 2 : 3;
 }
 
-/* The node with fewest watches among those in the best state. NULL: none has a channel. The first
- * watch goes where reads go, so the read that follows its message need not wait for an entry. */
+/* Returns the node with fewest watches among those in the best state, or NULL if none has a
+ * channel. A tie goes to the node that serves reads, so a read after a watch's message need not
+ * wait for the entry to arrive there. */
 static struct nodes_link *choose_node(struct nodes *cluster)
 {
     struct nodes_link *chosen = NULL;

@@ -1,6 +1,6 @@
-/* The portal refuses to send a node a request that is too large, or a text that an answer has
- * shortened. A node would refuse a request that is too large with the code of an overload, and then
- * a browser would repeat it for ever.
+/* The portal sends a node no request that is too large, and no text that a read has returned in
+ * shortened form. A node would refuse a request that is too large with the code of an overload, and
+ * then a browser would repeat it for ever.
  *
  * Threads: any. */
 #ifndef PORTAL_COMMON_REQUEST_LIMITS_H
@@ -10,7 +10,7 @@
 
 enum {
     REQUEST_TEXT_LETTERS_MAX = 20000, /* For each text in an entry. A node accepts more. */
-    /* These are the node's limits in bytes. A test compares them. */
+    /* Copies of the node's limits, in bytes. A test checks that they equal the node's own. */
     REQUEST_ENTRY_MAX = 2 << 20,
     REQUEST_DRAFT_MAX = 1 << 20,
     REQUEST_QUERY_MAX = 64 << 10,
@@ -20,7 +20,6 @@ enum {
 const struct nodes_answer *request_limits_refusal(
     const ProtobufCMessageDescriptor *type, struct bytes request);
 
-/* How many letters a text in UTF-8 has. */
 size_t request_limits_letters(struct bytes text);
 
 #endif

@@ -8,9 +8,9 @@
 enum { SUB_NAMES_ORIGINS_SIZE = CONFIG_NODES_MAX * (CONFIG_NAME_SIZE + sizeof "https:// ") };
 
 enum name_kind {
-    NAME_OTHER, /* Any other host, and every host if there are no sub-names. */
-    NAME_MAIN,  /* The host of `address`. */
-    NAME_BELOW, /* Any host below it, listed or not: browsers send the cookies to all of them. */
+    NAME_OTHER, /* An unrelated host, and every host if the configuration has no sub_names. */
+    NAME_MAIN,  /* The host of the portal's public address. */
+    NAME_BELOW, /* Any subdomain of the main host, even unlisted: all get the portal's cookies. */
 };
 
 /* Classifies the value of a header Host, and ignores its port. `host` may be NULL. */
@@ -19,8 +19,8 @@ enum name_kind sub_names_kind(const struct portal_config *config, const char *ho
 /* The host of `address` in lower case, without a port. Returns out. */
 const char *sub_names_main_host(const struct portal_config *config, char out[CONFIG_NAME_SIZE]);
 
-/* Whether this header Origin names the origin of `address`. Returns false for NULL, and if the
- * portal has no sub-names. */
+/* Whether this value of the header Origin is that of the portal's public address. Returns false for
+ * NULL, and if the configuration has no sub_names. */
 bool sub_names_is_main_origin(const struct portal_config *config, const char *origin);
 
 /* Writes the sub-names as "https://a.journal.example https://b.journal.example". Returns out. */

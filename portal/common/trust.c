@@ -22,8 +22,8 @@ struct trust {
     struct own own;
     struct signed_settings *settings;
     char path[CONFIG_TEXT_SIZE]; /* The file of signed settings. Empty: only in memory. */
-    size_t saved;                /* The signed_settings_version() that the file has. */
-    char refused[REFUSED_MAX][IDENTITY_NAME_SIZE]; /* Front ends. */
+    size_t saved; /* The signed_settings_version() that was last written to the file. */
+    char refused[REFUSED_MAX][IDENTITY_NAME_SIZE]; /* The front ends that some node refuses. */
     size_t refused_count;
 };
 
@@ -42,7 +42,7 @@ static void release(struct own *own)
     signer_destroy(own->signer);
 }
 
-/* The caller releases own in every case. */
+/* Reads the portal's certificate, key and CA. The caller releases `own`, also after a failure. */
 static int read_own(struct own *own, const struct portal_config *config, struct error *err)
 {
     const struct tls_files files = {.authority = config->authority,
@@ -232,7 +232,8 @@ static bool is_valid_now(const struct certificate *certificate)
     return certificate->not_before_s <= now_s() && now_s() <= certificate->not_after_s;
 }
 
-/* Prefers fewer schools: a certificate of many enlarges each entry, and they share its limits. */
+/* Whether a is better than b: valid now, then for fewer schools, then longer-lasting. A certificate
+ * of many schools enlarges each entry, and those schools share its limits. */
 static bool is_better(const struct certificate *a, const struct certificate *b)
 {
     if (is_valid_now(a) != is_valid_now(b)) {
@@ -243,7 +244,7 @@ static bool is_better(const struct certificate *a, const struct certificate *b)
         : a->not_after_s > b->not_after_s;
 }
 
-/* NULL: the portal's own certificate is the one to use. */
+/* Returns the school's best certificate in the signed settings. NULL: use the portal's own. */
 static const struct signed_setting *find_for_school(const struct trust *trust, uint64_t school)
 {
     const struct signed_setting *best = NULL;

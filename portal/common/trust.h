@@ -24,8 +24,8 @@ void trust_close(struct trust *trust);
 struct signed_settings *trust_settings(struct trust *trust);
 /* Writes the file of signed settings, if one is configured and the set has grown. */
 int trust_save(struct trust *trust, struct error *err);
-/* trust_refuse() adds a caller that a node's configuration refuses, as Status names it: "frontend
- * school77". trust_forget_refused() empties that list. */
+/* trust_refuse() notes a client that some node is configured to refuse. It is named as in the
+ * answer to Status, such as "frontend school77". trust_forget_refused() empties that list. */
 void trust_refuse(struct trust *trust, const char *caller);
 void trust_forget_refused(struct trust *trust);
 

@@ -99,8 +99,8 @@ static int place_after(struct bytes page, const char *tag)
     return (int)(at != NULL ? (size_t)(at - page.data) + strlen(tag) : page.size);
 }
 
-/* The page has no ETag, because the additions may change within a release. With the policy
- * "no-referrer", the page's forms could not tell the other origins where they come from. */
+/* Sends the app's page. It has no ETag, because `additions` may change within a release. If it may
+ * call other origins, it avoids "no-referrer", with which its forms would hide their origin. */
 static void answer_app(
     struct http_request *request, struct bytes page, const struct files_additions *additions)
 {

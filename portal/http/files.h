@@ -6,9 +6,9 @@
 
 #include "portal/http/http.h"
 
-/* Texts for the app's page. Each is inserted unescaped, and may be "". */
+/* Texts that are inserted into the app's HTML page, unescaped. Each may be "". */
 struct files_additions {
-    const char *origins; /* Those that the app may call beside its own, with spaces between them. */
+    const char *origins; /* The other origins that the app may call, separated by spaces. */
     const char *banner;  /* HTML for the start of the page's body. */
 };
 
@@ -16,8 +16,8 @@ struct files_additions {
  * That page names other files as "/@VERSION/app.js", so a browser caches them until an upgrade. */
 void files_take(
     struct http_request *request, const char *directory, const struct files_additions *additions);
-/* The first function returns the embedded file of this path, which must exist. The second answers a
- * request for such a file with other content. */
+/* files_embedded_content() returns the built-in file of this path, which must exist.
+ * files_answer_made() answers a request for a built-in file with `content` instead. */
 struct bytes files_embedded_content(const char *path);
 void files_answer_made(struct http_request *request, struct bytes content);
 

@@ -4,7 +4,7 @@
 
 #include "base/buffer.h"
 
-enum { GZIP_WORTHWHILE = 2000 }; /* A smaller text fits into two network packets anyway. */
+enum { GZIP_WORTHWHILE = 2000 }; /* Smaller texts are not packed: they fit two network packets. */
 
 /* Whether the browser accepts gzip. `accepted` is the header Accept-Encoding, or NULL. */
 bool gzip_is_accepted(const char *accepted);

@@ -149,8 +149,8 @@ enum {
 
 struct connection {
     int fd;
-    bool waits;           /* It is in http->waiting. */
-    uint64_t answered_ms; /* When the browser had taken its last answer. 0: it has had none. */
+    bool waits; /* The connection waits for the browser, and is in the list http->waiting. */
+    uint64_t answered_ms; /* When the last answer on this connection ended. 0: none yet. */
     TAILQ_ENTRY(connection) link;
 };
 
@@ -182,7 +182,7 @@ struct exchange {
     bool is_suspended; /* libmicrohttpd leaves the connection alone until the answer is there. */
     struct MHD_Response *response;
     unsigned status;
-    struct http_feed *feed; /* NULL: the answer has an end. */
+    struct http_feed *feed; /* An answer that is sent piece by piece. NULL for other answers. */
     struct over overs[HTTP_OVERS_MAX];
     size_t over_count;
     char *cookies[HTTP_COOKIES];
@@ -190,7 +190,7 @@ struct exchange {
 
 struct http_feed {
     struct http *http;
-    struct exchange *exchange; /* NULL: the exchange is over, and the feed is about to end. */
+    struct exchange *exchange; /* The feed's request. NULL: it is over, and the feed ends soon. */
     struct buffer unread;
     bool is_ended;
     /* Detects that the browser leaves. libmicrohttpd does not watch a suspended connection. */
@@ -234,7 +234,6 @@ static void make_room(struct http *http)
     }
 }
 
-/* Called by libmicrohttpd when a connection has begun or ended. */
 static void on_connection(void *arg, struct MHD_Connection *connection, void **own,
     enum MHD_ConnectionNotificationCode code)
 {

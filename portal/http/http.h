@@ -34,7 +34,7 @@ struct http_request {
     const char *whole_path; /* The original path. The handler may strip a prefix from `path`. */
     struct bytes body;
     size_t body_max;  /* HTTP_BODY_MAX, unless admit_large() sets another. */
-    int64_t as_of_ms; /* Set by the handler. Not 0 if the answer is from old data (answer.c). */
+    int64_t as_of_ms; /* Set by the handler: the time of the answer's data if it is stale, or 0. */
     uint64_t epoch;   /* Set by the handler: the cluster's epoch on arrival. 0: unknown. */
     /* Set by the handler, for request_times.h: the arrival, by the steady clock. 0: not timed. */
     uint64_t came_ms;
@@ -48,8 +48,8 @@ const char *http_last_header(const struct http_request *request, const char *nam
 const char *http_cookie(const struct http_request *request, const char *name);
 /* Whether the query has this name, with a value or without. */
 bool http_query_has(const struct http_request *request, const char *name);
-/* Adds a copy of this Set-Cookie line to the answer, replacing an earlier one of the same number.
- * The lines are sent by ascending number, which must be below HTTP_COOKIES. */
+/* Adds a copy of this Set-Cookie line to the answer, in the slot `number` (below HTTP_COOKIES). It
+ * replaces an earlier line in that slot. The lines are sent in the order of their slots. */
 void http_set_cookie(struct http_request *request, unsigned number, const char *line);
 /* Calls over once the answer is sent or the browser has left. Use at most HTTP_OVERS_MAX times. */
 void http_on_over(struct http_request *request, void (*over)(void *arg), void *arg);
@@ -67,7 +67,7 @@ struct http_field {
 
 struct http_answer {
     unsigned status;
-    struct bytes body; /* Copied, unless is_static. */
+    struct bytes body; /* The body is copied, unless is_static is set. */
     bool is_static;
     struct http_field headers[HTTP_HEADERS_MAX]; /* Copied. Those with a NULL value are left out. */
 };

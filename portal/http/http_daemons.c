@@ -7,7 +7,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/* A busy portal has few turns of its loop, and a save may wait behind many new connections. */
+/* Accept many connections per turn of a busy loop, or a save would wait long behind others. */
 enum { ACCEPTS_IN_TURN = 320 };
 
 struct http_daemon {

@@ -25,7 +25,7 @@ struct sent_file {
 /* A zeroed struct is empty. */
 struct sent_files {
     LIST_HEAD(, sent_file) all;
-    size_t disk_bytes, memory_bytes; /* The caller limits the memory. */
+    size_t disk_bytes, memory_bytes; /* Sizes of all copies. The caller limits memory_bytes. */
 };
 
 /* The copy of these contents, for one more reader. NULL: none can be made. */

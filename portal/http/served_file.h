@@ -15,7 +15,7 @@ enum {
 
 struct served_file {
     const char *type; /* The type of a JPEG, PNG, GIF or WebP, or else application/octet-stream. */
-    char disposition[SERVED_FILE_DISPOSITION_SIZE]; /* Printable ASCII. */
+    char disposition[SERVED_FILE_DISPOSITION_SIZE]; /* Content-Disposition, in printable ASCII. */
 };
 
 /* The type is derived only from the file's bytes. name may be any bytes. A name that is too long

@@ -22,12 +22,12 @@ static bool varies(const char *word, size_t size)
         is_word(word, size, "h") || is_word(word, size, "d");
 }
 
-/* FNV-1a of the words between the level and the next colon. Portals compare these hashes, so a
- * change here costs one e-mail. */
+/* Identifies a problem by the FNV-1a hash of its line, from after the level to the next colon.
+ * Portals compare these hashes, so changing this function causes one extra alert e-mail. */
 static uint32_t fault_of(const char *line)
 {
     uint32_t hash = FNV_OFFSET;
-    bool is_name = true; /* The first word is a name, and so is the number of a school. */
+    bool is_name = true; /* The first word and a school's number are hashed even if numeric. */
     for (const char *word = line + strcspn(line, " \t\n"); *word == ' ';) {
         const size_t whole = strcspn(++word, " \t\n");
         const size_t size = whole - (whole > 0 && word[whole - 1] == ':');

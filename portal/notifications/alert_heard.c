@@ -26,7 +26,7 @@ void alert_heard_take(struct alert_heard *heard, uint64_t node,
     }
 }
 
-/* A node with a leader weighs more: one without may be cut off. `check` prefers the others too. */
+/* Ranks a node's result. Like `check`, it prefers nodes with a leader: others may be cut off. */
 static unsigned weight_of(const struct alert_heard *heard)
 {
     const struct check_result *result = &heard->result;
@@ -47,7 +47,7 @@ void alert_heard_join(struct alert_heard *all, const struct alert_heard *one)
         all->record = one->record;
     }
     alert_record_repair_ages(&all->record, &one->record);
-    /* A node that has just started does not know the portals that are lost. */
+    /* Take the highest numbers: a node that has just started knows of fewer portals. */
     all->rank = one->rank > all->rank ? one->rank : all->rank;
     all->senders = one->senders > all->senders ? one->senders : all->senders;
 }

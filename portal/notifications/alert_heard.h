@@ -1,4 +1,4 @@
-/* Combines the nodes' answers to a portal's AlertReport, and chooses whose result counts. Pure. */
+/* Combines the nodes' answers to an AlertReport, and chooses one node's check result. Pure. */
 #ifndef PORTAL_NOTIFICATIONS_ALERT_HEARD_H
 #define PORTAL_NOTIFICATIONS_ALERT_HEARD_H
 
@@ -8,7 +8,7 @@
 struct alert_heard {
     uint64_t node; /* The node from which `result` comes. */
     struct check_result result;
-    bool has_details; /* Otherwise the node is of an older version, or does not tell this portal. */
+    bool has_details; /* The node sent an AlertAnswer. An older node does not; others may refuse. */
     struct alert_record record;
     unsigned rank, senders;
 };

@@ -45,7 +45,7 @@ static void take_record(struct alert_plan *plan, const struct alert_record *reco
         plan->unnamed_since_ms = NEVER;
     }
     plan->record = *record;
-    /* Wait from now on, or all portals would send at once what the new record makes overdue. */
+    /* Restart the delays, or all portals would at once send what the new record makes overdue. */
     plan->not_before_ms = max_i64(plan->not_before_ms, now_ms);
 }
 
@@ -73,7 +73,7 @@ static void see_result(struct alert_plan *plan, int64_t now_ms)
 
 void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, int64_t now_ms)
 {
-    if (plan->address_order != plan->seen_address_order) { /* Also after each start. */
+    if (plan->address_order != plan->seen_address_order) { /* New recipients, or just started. */
         plan->seen_address_order = plan->address_order;
         plan->not_before_ms = now_ms + plan->wait_ms;
         plan->has_failed = plan->is_failing = false;
@@ -89,7 +89,7 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
     }
     alert_record_repair_ages(&plan->record, &heard->record);
     if (heard->senders > 0) {
-        if (heard->rank < plan->rank) { /* Or two portals that gain rank could be due together. */
+        if (heard->rank < plan->rank) { /* Restart the wait, or two portals could send together. */
             plan->not_before_ms = max_i64(plan->not_before_ms, now_ms);
         }
         plan->rank = heard->rank;
@@ -97,8 +97,8 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
         const unsigned turn = (unsigned)(plan->record.signs % heard->senders);
         plan->sign_place = (heard->rank + heard->senders - turn) % heard->senders;
     }
-    /* A node checks only while portals ask it. Until it has, the last result may be wrong: after a
-     * start it says that no node answers. */
+    /* A node checks the cluster only while portals ask it. Until it has a result, our own last one
+     * may be wrong: after a start it says that no node answers. */
     plan->awaits_result = heard->node != 0 && heard->result.level == CHECK_LEVEL_UNKNOWN;
     if (plan->awaits_result) {
         return;
@@ -113,14 +113,15 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
 
 /* ---- what is due ---- */
 
-/* A due step, the time from which the first portal should send it, and this portal's place. */
+/* An e-mail that is due, when the first portal should send it, and how many portals are ahead. */
 struct due {
     enum alert_step step;
     int64_t from_ms;
     unsigned place;
 };
 
-/* A portal that has started since the last e-mail does not know all that has happened. */
+/* This portal's position among the senders. It goes behind the others if it has started since the
+ * last e-mail, because it may have missed events. */
 static unsigned place_for_news(const struct alert_plan *plan)
 {
     return plan->rank + (plan->started_ms > plan->record.sent_ms ? plan->senders : 0);
@@ -167,7 +168,7 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
     if (plan->address_order == 0 || plan->result.level == CHECK_LEVEL_UNKNOWN) {
         return ALERT_NONE;
     }
-    if (plan->has_new_server) { /* The administrator waits to learn whether it works. */
+    if (plan->has_new_server) { /* Test it at once: the administrator waits for the result. */
         plan->is_failing = false;
         return ALERT_TRY_SERVER;
     }
@@ -177,12 +178,13 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
     const struct due due = next_due(plan, now_ms);
     const int64_t from_ms = max_i64(due.from_ms, plan->not_before_ms);
     if (plan->has_failed || now_ms < due.from_ms) {
-        /* A server that has worked is tried too, to find a fault before an alert is needed. */
+        /* Test even a mail server that has worked, to find a fault before an alert is needed. */
         const int64_t rest_ms = plan->has_failed ? 0 : ALERT_TRY_WAITS * plan->wait_ms;
         plan->is_failing = plan->is_failing && plan->has_failed;
         return now_ms >= plan->try_ms + rest_ms ? ALERT_TRY_SERVER : ALERT_NONE;
     }
-    /* The portals' turns are further apart than their retries of a server that is coming back. */
+    /* Each portal waits 1.5 * wait_ms longer than the one before. That exceeds the time between
+     * retries, so the order holds when a mail server comes back. */
     if (now_ms < from_ms + due.place * (plan->wait_ms * 3 / 2)) {
         return ALERT_NONE;
     }
@@ -236,14 +238,14 @@ void alert_plan_done(
     plan->is_failing =
         step == ALERT_TRY_SERVER ? plan->is_failing || (had_failed && !is_accepted) : !is_accepted;
     if (step == ALERT_TRY_SERVER) {
-        /* This machine may have been cut off, so it first waits to hear what others have sent. */
+        /* After an outage, wait before sending: other portals may have sent the alert meanwhile. */
         plan->try_ms = now_ms + plan->wait_ms;
         plan->not_before_ms = is_accepted && had_failed ? plan->try_ms : plan->not_before_ms;
     } else if (is_accepted) {
         plan->refusals = 0;
         note_sent(plan, step, now_ms);
     } else {
-        /* A server may deliver an e-mail although it reports a failure, so the pauses grow. */
+        /* Double the pause: a server may report a failure and still deliver every retry. */
         plan->try_ms = now_ms + (plan->wait_ms << plan->refusals);
         plan->refusals += plan->refusals < DOUBLINGS_MAX;
     }

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { LINES_MAX = 1800, NAME_SIZE = 128 }; /* These limits leave room for the rest of the text. */
+enum { LINES_MAX = 1800, NAME_SIZE = 128 }; /* Small enough to leave room for the e-mail's rest. */
 
 static void add(struct alert_text *text, const char *part, size_t size)
 {
@@ -47,7 +47,7 @@ static const char *add_line(struct alert_text *text, enum language language, con
     return line + size + (line[size] != '\0');
 }
 
-/* A fault is not over if its line has only been merged with the line of another machine. */
+/* Whether `lines` has a line of the same kind. The fault may be merged into it, and not be over. */
 static bool may_be_merged(const char *line, const char *lines)
 {
     const char *key = line + strcspn(line, "\t\n");
@@ -124,7 +124,7 @@ void alert_text_write(struct alert_text *text, const struct alert_plan *plan, en
     if (step == ALERT_SIGN && plan->sign_place > 0) {
         say(text, language, PHRASE_MAIL_STANDS_IN);
     }
-    /* With a fault, the sender's machine is left out: it would be taken for the faulty one. */
+    /* With a fault, do not name the sending machine: it would be taken for the faulty one. */
     if (plan->result.level > CHECK_LEVEL_OK && plan->result.has_leader) {
         say(text, language, PHRASE_MAIL_FOR_ALL);
     } else {

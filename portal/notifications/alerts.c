@@ -16,7 +16,7 @@
 
 enum { FILE_MAX = 1024, OPEN_AGAIN_MS = 10000, FAILURE_SIZE = 300, WHOSE_SIZE = 160 };
 
-/* The pool owns this struct while step is not ALERT_NONE. */
+/* One alert that is being sent. The thread pool owns it while step is not ALERT_NONE. */
 struct handing {
     uv_work_t work;
     enum alert_step step;
@@ -24,8 +24,8 @@ struct handing {
     char address[MAIL_SETTING_VALUE_SIZE];
     struct alert_text text;
     struct courier_answer answer; /* The first answer that is a failure, if there is one. */
-    char whose[WHOSE_SIZE];       /* The address that got this answer. Empty: any would have. */
-    bool is_accepted;             /* The server accepted it for at least one address. */
+    char whose[WHOSE_SIZE]; /* Names the recipient who got `answer`. Empty: it concerns all. */
+    bool is_accepted;       /* The server accepted the e-mail for at least one recipient. */
 };
 
 struct alerts {
@@ -37,14 +37,14 @@ struct alerts {
     struct alert_plan plan;
     bool has_news;
 
-    const struct signed_setting *setting;  /* The setting that was last decrypted, */
-    int64_t opened_ms;                     /* and when. */
+    const struct signed_setting *setting;  /* The setting `admin` that was last decrypted. */
+    int64_t opened_ms;                     /* When `setting` was decrypted. */
     char address[MAIL_SETTING_VALUE_SIZE]; /* All addresses, separated by spaces, or "". */
 
     char path[CONFIG_TEXT_SIZE + sizeof ".alerts"];
     struct alert_record saved;
     int64_t saved_ms;
-    const char *logged_reason;  /* The logged reason of failures since the last e-mail. */
+    const char *logged_reason;  /* The reason of failure last logged. A sent e-mail clears it. */
     char failure[FAILURE_SIZE]; /* The last failure. */
     bool has_missed_one;        /* The last e-mail has reached only some of the addresses. */
 
@@ -70,8 +70,8 @@ static void save(struct alerts *alerts, int64_t now_ms)
     }
 }
 
-/* The time since the file was saved is not counted, because the clock may have jumped. The nodes
- * know the true ages. A file that is lost or damaged causes at most one more e-mail. */
+/* Loads the record of the last alert. Its ages omit the time since the save, as the clock may have
+ * jumped; the nodes correct them. A lost or damaged file causes at most one more e-mail. */
 static void load(struct alerts *alerts, int64_t now_ms)
 {
     struct buffer file = {0};
@@ -148,7 +148,7 @@ static bool has_tried_server(const struct alerts *alerts)
 
 /* ---- handing over ---- */
 
-/* The setting is encrypted, so neither the nodes nor a log may get a whole address. */
+/* Names a failed recipient by number and domain only: nodes and logs must not learn the address. */
 static void name_address(struct handing *handing, unsigned number, const char *address)
 {
     const enum courier_outcome outcome = handing->answer.outcome;

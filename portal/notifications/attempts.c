@@ -38,12 +38,12 @@ struct attempts {
     const struct portal_config *config;
     const atomic_bool *stop;
     struct courier_push *pushes;
-    struct place places[PLACES]; /* The places of one server are adjacent. */
+    struct place places[PLACES]; /* One slot per message under way, grouped by server. */
     struct worker workers[FIRST_OF_PUSHES];
-    size_t awaited; /* The place of the last e-mail or SMS that found its first place free. */
+    size_t awaited; /* The slot of the last e-mail or SMS that got its server's first slot. */
 };
 
-/* The taken places of each server, in all schools of this portal. */
+/* For each server, how many messages of all schools are being sent to it. */
 static atomic_uint taken_by_all[PACING_SERVERS];
 
 /* ---- workers ---- */

@@ -1,5 +1,5 @@
-/* The messages that are being handed over, on all channels. Each server has places of its own, so a
- * server that hangs at one address delays neither its other addresses nor another server.
+/* The messages that are being sent, on all channels. Each takes one of its server's slots
+ * ("places"). So a hang at one address delays neither other addresses nor other servers.
  *
  * Threads: that of the notifications. An e-mail or an SMS gets a further thread while it is under
  * way, because libcurl blocks until a mail server has answered the text. */
@@ -9,15 +9,15 @@
 #include "portal/notifications/pacing.h"
 
 enum {
-    /* The most places for addresses that have failed before, because they may hang again. */
+    /* The most parallel attempts at addresses that have failed before, as they may hang again. */
     ATTEMPTS_AGAIN_MAX = 4,
     /* The next e-mail or SMS waits this long for the previous one. So a working server sees only
      * one connection, and killing the portal interrupts only one message. */
     ATTEMPTS_PATIENCE_MS = 1000,
-    /* Pushes wait in the same way, but this many are sent together. */
+    /* How many pushes are sent together. Further ones wait as for ATTEMPTS_PATIENCE_MS. */
     ATTEMPTS_PUSHES_MAX = 8,
     /* A server that hangs for everybody must not use up the portal's threads and connections. While
-     * this many messages of all schools are under way to it, each school has only one place. */
+     * this many messages of all schools are under way to it, each school sends one at a time. */
     ATTEMPTS_OF_ALL_MAX = 400,
 };
 
@@ -29,7 +29,7 @@ struct attempts *attempts_open(const struct portal_config *config,
 /* Aborts the pushes, and waits for the other messages. Accepts NULL. */
 void attempts_close(struct attempts *attempts);
 
-/* Two attempts at one address never overlap. is_again: the address's last attempt has failed. */
+/* Whether a message may start now: only one per address. is_again: its last attempt failed. */
 bool attempts_have_room(const struct attempts *attempts, struct pacing_key key, bool is_again);
 /* Begins to send a copy of the message. attempts_have_room() must be true. False: no memory. */
 bool attempts_begin(

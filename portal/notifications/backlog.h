@@ -1,4 +1,4 @@
-/* Decides when the notifications that were found are claimed.
+/* Decides when the portal claims new notifications, which makes it their only sender.
  *
  * A device that was offline sends its entries one by one. If each were claimed at once, a family
  * would get a message for each, and from several portals. So after a notification of a past day,
@@ -11,8 +11,8 @@
 #include <stdbool.h>
 
 enum {
-    BACKLOG_QUIET_MS = 15000,     /* After this time without one of a past day, all have come. */
-    BACKLOG_WAIT_MAX_MS = 120000, /* The wait is limited, because today's ones wait too. */
+    BACKLOG_QUIET_MS = 15000,     /* The wait ends after this long without news about a past day. */
+    BACKLOG_WAIT_MAX_MS = 120000, /* The longest wait. It delays today's notifications too. */
     BACKLOG_NOTIFICATIONS_MAX = 10000,
 };
 

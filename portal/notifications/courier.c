@@ -128,7 +128,7 @@ static struct url read_url(const char *text)
     return url;
 }
 
-/* The cluster's setting is used whole or not at all, so a key without its server has no effect. */
+/* Reports options whose server is not in this file: they never apply to the cluster's setting. */
 static void check_further_keys(const struct portal_config *config, struct config_file *file)
 {
     const char *key;
@@ -151,7 +151,7 @@ void courier_check(const struct portal_config *config, struct config_file *file)
 {
     static const char *const names[] = {
         [COURIER_EMAIL] = "smtp", [COURIER_SMS] = "sms", [COURIER_APP] = "app"};
-    int line = config_line(file, "notices", "push"); /* The line of the last server that is set. */
+    int line = config_line(file, "notices", "push"); /* Will be the last configured server's. */
     for (int channel = COURIER_EMAIL; channel < COURIER_PUSH; channel++) {
         const char *value = url_of(config, (enum courier_channel)channel);
         line = value[0] != '\0' ? config_line(file, "notices", names[channel]) : line;
@@ -445,7 +445,7 @@ static int on_connected(void *arg, char *ip, char *own_ip, int port, int own_por
     return CURL_PREREQFUNC_OK;
 }
 
-/* of_sms is NULL for an app. */
+/* Classifies an HTTP provider's answer. of_sms is NULL if the message is for an app. */
 static void classify_request(const struct courier *courier, const struct sms_setting *of_sms,
     CURLcode code, struct courier_answer *answer)
 {

@@ -20,8 +20,8 @@ enum {
     COURIER_PROVIDER_ID_SIZE = 64,
     COURIER_SERVICE_SIZE = 160,
     COURIER_CODE_SIZE = 24,
-    /* The most notifications of a school that may be under way to one server. That is more e-mails
-     * or SMS than can begin before the first one times out. */
+    /* The most notifications of a school that may be under way to one server. E-mails and SMS never
+     * reach this limit: the first one times out before so many have begun. */
     COURIER_AT_ONCE_MAX = 64,
 };
 
@@ -30,7 +30,7 @@ enum courier_channel {
     COURIER_EMAIL = 1,
     COURIER_SMS = 2,
     COURIER_APP = 3,
-    COURIER_PUSH = 4, /* courier_push.h checks its addresses, and sends to them. */
+    COURIER_PUSH = 4, /* Browser pushes. courier_push.h checks their addresses and sends them. */
     COURIER_CHANNELS
 };
 
@@ -51,14 +51,14 @@ struct courier_message {
 enum courier_outcome {
     COURIER_SENT,
     COURIER_WRONG_ADDRESS, /* The address does not exist. */
-    COURIER_REFUSED,       /* The district's own gateway never takes this message. */
-    COURIER_ADDRESS_BUSY,  /* The address accepts nothing now, as with a full mailbox. */
-    COURIER_DENIED,        /* The server blames the address, but its settings may be wrong. */
-    COURIER_LATER,         /* Nothing was sent, and nobody is blamed. */
-    COURIER_UNCLEAR,       /* The SMS may have gone out. */
-    COURIER_FAILED,        /* The server fails, though perhaps only for some addresses. */
-    COURIER_DOWN,          /* No address can be the cause: no connection, a wrong password. */
-    COURIER_HELD,          /* The sender's mailbox is blocked or at its limit. */
+    COURIER_REFUSED,      /* The district's own SMS or app gateway refuses this message for good. */
+    COURIER_ADDRESS_BUSY, /* The address accepts nothing now, as with a full mailbox. */
+    COURIER_DENIED, /* The server blames the recipient, but wrong settings may be the real cause. */
+    COURIER_LATER,  /* Not sent; try again later. Neither address nor server is blamed. */
+    COURIER_UNCLEAR, /* The SMS may have gone out. */
+    COURIER_FAILED,  /* The server fails, though perhaps only for some addresses. */
+    COURIER_DOWN,    /* No address can be the cause: no connection, a wrong password. */
+    COURIER_HELD,    /* The sender's mailbox is blocked or at its limit. */
     COURIER_OUTCOMES
 };
 

@@ -25,7 +25,7 @@ static size_t on_body(char *data, size_t one, size_t count, void *arg)
     return transfer->received <= BODY_MAX ? one * count : 0;
 }
 
-/* False: out of memory. */
+/* Sets up libcurl for one GET request. False: out of memory. */
 static bool begin(
     struct transfer *transfer, const char *url, const char *header, struct courier_get *get)
 {
@@ -56,7 +56,7 @@ static bool begin(
     return true;
 }
 
-/* Each library for TLS writes the dates in its own way, so they are read from the PEM text. */
+/* Reads the certificate's dates from its PEM text, as each TLS library formats them differently. */
 static void read_dates(CURL *curl, struct courier_get *get)
 {
     static const char FIELD[] = "Cert:";

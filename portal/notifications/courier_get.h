@@ -12,11 +12,12 @@ struct courier_get {
     /* HOST or HOST:PORT to connect to instead of the URL's host. The certificate must still be for
      * the URL's host. Empty: connect to the URL's host. */
     const char *via;
-    char sent[COURIER_HEADER_SIZE]; /* The value of the header. */
+    char sent[COURIER_HEADER_SIZE]; /* The value to send in the request's header `header`. */
 
     const char *failure; /* A static text. NULL: a server has answered. */
     long status;
-    char received[COURIER_HEADER_SIZE], ip[COURIER_IP_SIZE]; /* Empty: there is none. */
+    /* The answer's header; the server's IP. Or "". */
+    char received[COURIER_HEADER_SIZE], ip[COURIER_IP_SIZE];
     int64_t begins_ms, ends_ms; /* The validity of the server's certificate. 0: not known. */
 };
 

@@ -76,7 +76,7 @@ void courier_push_check(const struct portal_config *config, struct config_file *
 
 /* ---- one push ---- */
 
-/* NULL: out of memory. */
+/* Returns the VAPID token for this push service, cached or new. NULL: out of memory. */
 static const char *token_for(struct courier_push *courier, const char *origin)
 {
     const time_t now_s = time(NULL);
@@ -279,7 +279,7 @@ struct courier_push *courier_push_open(
     }
     courier->multi = multi;
     memcpy(courier->key, key, sizeof courier->key);
-    (void)read_contact(config->push, courier->contact); /* courier_push_check() has read it. */
+    (void)read_contact(config->push, courier->contact); /* courier_push_check() has validated it. */
     return courier;
 }
 

@@ -23,10 +23,10 @@ struct courier_push *courier_push_open(
 /* Aborts the pushes that are under way. Accepts NULL. */
 void courier_push_close(struct courier_push *courier);
 
-/* The place is below COURIER_PUSHES_MAX, and has no push under way. False: out of memory. */
+/* Starts a push in the free slot `place`, below COURIER_PUSHES_MAX. False: out of memory. */
 bool courier_push_begin(struct courier_push *courier, size_t place,
     const struct push_address *address, const char *text);
-/* Advances the pushes without waiting. Returns true if the push at *place has ended. */
+/* Advances the pushes without waiting. True: one has ended, and *place gets its slot. */
 bool courier_push_step(struct courier_push *courier, size_t *place, struct courier_answer *answer);
 /* Waits at most `ms`, until a push can advance or any thread calls courier_push_wake(). */
 void courier_push_sleep(struct courier_push *courier, unsigned ms);

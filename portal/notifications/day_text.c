@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { SUNDAY = 7, LESSON_CHANGES_MAX = 3 }; /* More count as a new timetable. */
+enum { SUNDAY = 7, LESSON_CHANGES_MAX = 3 }; /* More changed lessons count as a new timetable. */
 
 #define STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
 
@@ -37,13 +37,13 @@ static struct run run_from(const Notice *notification, size_t first)
     char own[NOTIFICATION_TEXT_SIZE] = "";
     struct run run = {.change = *notification->day_changes[first], .end = first + 1};
     run.from = run.to = run.change.after->day;
-    run.change.has_begun = false; /* Otherwise no later day would have the same words. */
+    run.change.has_begun = false; /* Ignore that today has begun, so that later days can match. */
     day_words_add_frame(&run.change, own);
     for (; run.end < notification->n_day_changes; run.end++) {
         char next[NOTIFICATION_TEXT_SIZE] = "";
         const Change *change = notification->day_changes[run.end];
         day_words_add_frame(change, next);
-        /* A new timetable gets no last day, or the text would say that it ends there. */
+        /* End the range before a new timetable, or the text would give that timetable an end. */
         const bool lasts = notification->lasting_from_day != 0 &&
             change->after->day >= notification->lasting_from_day;
         if (own[0] == '\0' || lasts || strcmp(own, next) != 0 ||
@@ -52,7 +52,7 @@ static struct run run_from(const Notice *notification, size_t first)
         }
         run.to = change->after->day;
     }
-    /* Words about the rest of today would hide that the next days are off too. */
+    /* For a range of days, do not speak of the rest of today: that would hide the other days. */
     run.change.has_begun = run.to == run.from && notification->day_changes[first]->has_begun;
     return run;
 }
@@ -286,7 +286,7 @@ static void add_child(const Notice *notification, struct summary_body *body)
         struct run run = run_from(notification, i);
         const Change *change = notification->day_changes[i];
         if (change->after->state != STATE(OFF) || change->after->come_slot != 0) {
-            run.to = run.from; /* Each such day has lessons of its own. */
+            run.to = run.from; /* List a day with lessons separately: its lessons differ. */
             run.end = i + 1;
         }
         has_lost_lessons = has_lost_lessons ||

@@ -11,8 +11,8 @@
 /* Writes a subject such as «Тимур. 16 декабря уроков нет». */
 const char *day_text_subject(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
 const char *day_text_email(const struct summary *summary, char out[SUMMARY_TEXT_SIZE]);
-/* Writes an SMS such as «Тимур: ср 16.12 уроков нет, в школу не идти. Мороз». The reason is added
- * only if `kept` letters of the SMS stay free. */
+/* Writes an SMS such as «Тимур: ср 16.12 уроков нет, в школу не идти. Мороз». The reason («Мороз»)
+ * is added only if that leaves room for `kept` more letters. */
 const char *day_text_sms(
     const struct summary *summary, size_t kept, char out[NOTIFICATION_TEXT_SIZE]);
 /* Writes three lines: the title, the text, and the tag by which a later push replaces this one. A

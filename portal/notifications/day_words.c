@@ -82,7 +82,7 @@ static enum kind kind_of(const Change *change)
     const Day *before = change->before, *after = change->after;
     if (after->state == STATE(OFF) && before->state == STATE(OFF) &&
         before->come_slot + after->come_slot == 0) {
-        return OTHER_LESSONS; /* A club at a distance has changed. */
+        return OTHER_LESSONS; /* Still a day off, so only a remote club can have changed. */
     }
     if (after->state == STATE(OFF)) {
         return after->come_slot != 0 ? ONLY_CLUB : change->has_begun ? CLOSED_EARLY : CLOSED;

@@ -1,4 +1,4 @@
-/* Decides when changed days are claimed.
+/* Decides when the portal starts to notify families of changes to their children's school days.
  *
  * A timetable is entered in hundreds of entries, and a mistake is undone a moment later. So the
  * portal waits until the difference has stopped changing. Times are of a steady clock. They come
@@ -11,35 +11,35 @@
 
 #include <stdbool.h>
 
-/* In minutes: how long a difference must stay the same, and how long it may wait at most. */
+/* In minutes: how long changes of a day must be stable before they are sent; the longest wait. */
 enum {
     DAYS_WAIT_TODAY = 1,
     DAYS_WAIT_TODAY_MAX = 5,
     DAYS_WAIT_LATER = 10,
     DAYS_WAIT_LATER_MAX = 120,
-    /* Entries that change none of the coming days are claimed too. Otherwise a calendar that was
-     * entered in August would cause an SMS in October. */
+    /* After this many minutes, entries that change none of the coming days are marked as handled.
+     * Otherwise a calendar that was entered in August would cause an SMS in October. */
     DAYS_WAIT_UNCHANGED = 360,
 };
 
 /* The changes of days that were found since the newest DaysProgress. Zero it at first. */
 struct days_wait {
     uint64_t progress_index;
-    uint64_t seen_index;       /* The journal is read up to here. */
-    uint64_t index;            /* The newest entry that may change a day. 0: there is none. */
-    int64_t first_ms, last_ms; /* When the first such entry was recorded, and the newest one. */
-    uint64_t hashed_index;     /* The parts are of this index, */
-    uint32_t hashed_day;       /* and of the days from this one on. */
+    uint64_t seen_index; /* The log index up to which the journal has been read. */
+    uint64_t index;      /* The index of the newest entry that may change a school day. 0: none. */
+    int64_t first_ms, last_ms; /* When the first and the newest day-changing entry were recorded. */
+    uint64_t hashed_index;     /* The log index up to which the hashes below cover the changes. */
+    uint32_t hashed_day;       /* The first day that the hashes below cover. */
     struct days_part {
         uint64_t hash;
-        int64_t first_ms, last_ms; /* When the part first differed, and when it last changed. */
+        int64_t first_ms, last_ms; /* When `hash` became non-zero, and when it last changed. */
     } today, later, closing;
 };
 
 /* Returns false if another DaysProgress has restarted the wait. Then ask the journal again. */
 bool days_wait_note_entries(
     struct days_wait *wait, const Zhurnal__V1__ListNoticesResponse *reply, int64_t now_ms);
-/* Notes the hashes of the difference up to wait->index. */
+/* Stores the node's hashes of the unsent changes. They cover the entries up to wait->index. */
 void days_wait_note_hashes(
     struct days_wait *wait, const Zhurnal__V1__PendingDays *pending, uint32_t day);
 bool days_wait_has_difference(const struct days_wait *wait);

@@ -18,8 +18,8 @@ struct child {
     const struct summary *summary;
     uint64_t pupil; /* 0: the subscriber himself, with his substitutions. */
     const char *name;
-    Zhurnal__V1__Outlook outlook; /* The newest one, without the days that are over. */
-    uint32_t day;                 /* The outlook's day. 0: there is no outlook. */
+    Zhurnal__V1__Outlook outlook; /* What is due next: the newest version, without past days. */
+    uint32_t day; /* The day of the notification that has `outlook`. 0: there is no outlook. */
 };
 
 /* False: notification i is not the first one about its child. */
@@ -189,7 +189,7 @@ const char *digest_subject(const struct summary *summary, char out[NOTIFICATION_
 
 /* ---- what has happened ---- */
 
-/* Whether the outlook covers the notification. Homework for a later day is in a later digest. */
+/* Whether the notification is left to the section on the next school day, or to a later digest. */
 static bool is_left_to_outlook(const struct child *child, const Notice *notification)
 {
     if (child->outlook.n_days == 0) {
@@ -276,7 +276,7 @@ static void add_past_day(const struct child *child, uint32_t day, struct summary
     char date[NOTIFICATION_DATE_SIZE];
     char line[NOTIFICATION_TEXT_SIZE] = "";
     size_t count = 0;
-    bool has_only_works = true; /* A parent must not think that they were written on this day. */
+    bool has_only_works = true; /* If so, say «объявлено»: works were only announced that day. */
     for (size_t i = 0; i < summary->count; i++) {
         const Notice *notification = summary->notifications[i];
         if (notification->day == day && begins_line(child, i)) {
@@ -309,7 +309,7 @@ static void add_past_day(const struct child *child, uint32_t day, struct summary
     }
 }
 
-/* The first day after this one that has a line. 0: there is none. */
+/* Returns the first day after `after` that has a line in the digest, or 0 if none has. */
 static uint32_t day_after(const struct child *child, uint32_t after)
 {
     uint32_t next = 0;

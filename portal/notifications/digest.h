@@ -1,5 +1,5 @@
-/* The e-mail with several notifications: for each child what has happened, and from the outlook
- * what is due next. A backlog has no outlooks, but is otherwise the same. Pure; any thread. */
+/* The e-mail with several notifications: for each child what has happened, and what is due next
+ * (the "outlook"). An e-mail of delayed notifications has no outlook. Pure; any thread. */
 #ifndef PORTAL_NOTIFICATIONS_DIGEST_H
 #define PORTAL_NOTIFICATIONS_DIGEST_H
 

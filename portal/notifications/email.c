@@ -135,7 +135,7 @@ bool email_is_wrong_address(const char *reply)
      * moved, a domain that takes no mail, a mailbox that is closed. */
     static const char *const codes[] = {"5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"};
     enum { NUMBER_SIZE = 4 }; /* "550 " */
-    /* Some servers use these codes for the sender too. */
+    /* Skip a reply that mentions the sender: some servers use the same codes for that address. */
     if (reply[0] != '5' || strlen(reply) < NUMBER_SIZE || strcasestr(reply, "sender") != NULL) {
         return false;
     }
@@ -161,14 +161,14 @@ bool email_blames_address(const char *reply)
 
 int64_t email_block_ms(const char *reply)
 {
-    /* Each text has a space, so it cannot match inside an address that the reply quotes. */
+    /* Replies that mean a blocked mailbox. Each text has a space, so no quoted address matches. */
     static const struct {
         const char *start, *text;
         int64_t ms;
     } blocks[] = {
         {"554 ", "under suspicion of spam", MAILBOX_BLOCK_MAX_MS}, /* Yandex, for 24 hours. */
         {"5", "blocked by spam statistics", MAILBOX_BLOCK_MAX_MS},
-        {"550 5.4.5 ", " ", MAILBOX_BLOCK_MAX_MS}, /* Gmail. Its last line may be only a link. */
+        {"550 5.4.5 ", " ", MAILBOX_BLOCK_MAX_MS}, /* Gmail. Any text: it may be only a link. */
         {"5", "sending quota exceeded", MAILBOX_BLOCK_MAX_MS},
         {"5", "sending limit exceeded", MAILBOX_BLOCK_MAX_MS},
         {"4", "ratelimit exceeded for mailbox", MAILBOX_PERIOD_MS}, /* Mail.ru. */

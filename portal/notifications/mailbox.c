@@ -19,36 +19,36 @@ enum {
     OTHERS_MAX = 32,
     FILE_MAX = 1024,
     PERCENT = 100,
-    /* A portal reserves this part of the limit at once, and gives back what it has not used. */
+    /* A portal reserves 1/20 of the daily limit at a time, and gives back what it has not used. */
     RESERVED_PART = 20,
     RESERVED_MAX = 200,
     UNUSED_MS = 5000,
-    FULL_MS = 60000, /* How long the report shows that a notification has found no room. */
+    FULL_MS = 60000, /* How long the mailbox is reported as full after an e-mail hit the limit. */
 };
 
 /* The e-mails of one portal. */
 struct tally {
     uint64_t portal, number;
     uint32_t newest_period;
-    uint32_t counts[MAILBOX_PERIODS]; /* The newest first. */
+    uint32_t counts[MAILBOX_PERIODS]; /* E-mails sent in each period, the newest first. */
 };
 
 struct usage {
     uint64_t id; /* Identifies the mailbox. 0: there is none. */
     struct tally own, others[OTHERS_MAX];
     int64_t blocked_until_ms;
-    int64_t blocked_at_ms; /* When this portal learned of the block. */
+    int64_t blocked_at_ms; /* When this portal learned that the provider blocks the mailbox. */
     uint64_t reserved;
     bool is_confirmed;        /* The reserved e-mails may be sent. */
-    uint64_t reserved_number; /* The number of the first report with the reservation. */
+    uint64_t reserved_number; /* The number of the first report that tells nodes of `reserved`. */
     int64_t asked_ms, full_ms;
-    bool has_changed; /* Since the last report. */
+    bool has_changed; /* The usage has changed since the last report to the nodes. */
     bool is_urgent;
 };
 
 struct mailbox {
     uv_mutex_t mutex;
-    uint64_t limit; /* 0: there is none. */
+    uint64_t limit; /* The most e-mails in a day. 0: no limit. */
     uint64_t fingerprint;
     char path[CONFIG_TEXT_SIZE + sizeof ".mailbox"];
     bool cannot_save;
@@ -62,7 +62,7 @@ static uint32_t period_of(int64_t at_ms)
     return (uint32_t)(at_ms / MAILBOX_PERIOD_MS);
 }
 
-/* Moves the tally to the current period. If the clock was set back, the counts last a day more. */
+/* Shifts the counts to the current period. If the clock was set back, they count for a new day. */
 static void advance(struct tally *tally, int64_t now_ms)
 {
     const uint32_t period = period_of(now_ms);
@@ -107,7 +107,7 @@ static bool is_within(int64_t since_ms, int64_t length_ms, int64_t now_ms)
     return since_ms <= now_ms && now_ms - since_ms < length_ms;
 }
 
-/* An end that is too far in the future comes from a wrong clock, and is ignored. */
+/* Whether a provider's block is in force. An end too far ahead is from a wrong clock: ignored. */
 static bool is_block(int64_t until_ms, int64_t now_ms)
 {
     return until_ms > now_ms && until_ms - now_ms <= MAILBOX_BLOCK_MAX_MS + MS_IN_HOUR;
@@ -192,7 +192,7 @@ enum mailbox_state mailbox_take(struct mailbox *m, enum mailbox_use use, int64_t
         u->own.counts[0]++;
         u->reserved -= use == MAILBOX_NOTIFICATION;
         u->has_changed = true;
-        u->is_urgent |= use != MAILBOX_NOTIFICATION; /* Notifications were announced before. */
+        u->is_urgent |= use != MAILBOX_NOTIFICATION; /* Report it soon, as it was not reserved. */
     }
     uv_mutex_unlock(&m->mutex);
     return state;
@@ -282,7 +282,7 @@ static void load(struct mailbox *m, int64_t now_ms)
     if (report != NULL && report->mailbox == m->usage.id) {
         read_report(m, report, &m->usage.own, now_ms);
     }
-    /* The file may be older than the last report, if the disk was full. */
+    /* Keep report numbers growing: after a full disk, the file may lag behind the last report. */
     if (m->usage.own.number < (uint64_t)now_ms) {
         m->usage.own.number = (uint64_t)now_ms;
     }
@@ -375,7 +375,7 @@ int64_t mailbox_blocked_until_ms(struct mailbox *m, int64_t now_ms)
 
 /* ---- start and end ---- */
 
-/* A keyed hash, because the nodes see the result and must not learn the address or password. */
+/* Hashes the texts with a key: the nodes see the result, and must not learn address or password. */
 static uint64_t name_texts(const uint8_t district[KEYS_KEY_SIZE], const char *const *texts)
 {
     uint8_t key[KEYS_KEY_SIZE], mac[crypto_auth_hmacsha256_BYTES];
@@ -393,7 +393,7 @@ static uint64_t name_texts(const uint8_t district[KEYS_KEY_SIZE], const char *co
 void mailbox_configure(struct mailbox *m, struct portal_config *config, int64_t now_ms)
 {
     uint8_t key[KEYS_KEY_SIZE] = {0};
-    (void)keys_read(config->key, key, NULL); /* Without its key a portal does not start. */
+    (void)keys_read(config->key, key, NULL); /* Checked at start: a portal needs its key. */
     const uint64_t id = channel_setting_is_on(config->smtp)
         ? name_texts(key, (const char *[]){config->sender, NULL})
         : 0;

@@ -13,7 +13,7 @@ enum {
     MAILBOX_PERIOD_MS = 10 * 60 * 1000,
     MAILBOX_PERIODS = 145, /* Any 24 hours lie within this many periods. */
     MAILBOX_BLOCK_MAX_MS = 25 * 60 * 60 * 1000,
-    /* The share of the limit that notifications may use, and that notifications and codes may. */
+    /* How much of the daily limit notifications may use; and notifications with sign-in codes. */
     MAILBOX_NOTIFICATIONS_PERCENT = 90,
     MAILBOX_CODES_PERCENT = 98,
 };

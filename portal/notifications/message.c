@@ -132,8 +132,8 @@ bool message_note_unclear(struct message *message)
     return spent > 0;
 }
 
-/* The id has the batch's entry id, as after a restore another fact may have the same index. With
- * the epoch instead, a message that the restore interrupted would come again under a new id. */
+/* The hash includes the batch's entry id, because a restore reuses log indexes. Hashing the epoch
+ * instead would give a new id to a message that is sent again after a restore. */
 void message_id(const struct message *message, char id[COURIER_ID_SIZE])
 {
     uint8_t hash[SHA256_SIZE];

@@ -12,17 +12,18 @@
 
 enum {
     MESSAGE_NOTIFICATIONS_MAX = 1000, /* The rest go into a second message. */
-    /* This many notifications are a backlog if they are of several days, or the oldest is old. */
+    /* So many notifications become one message if they span days, or the oldest has this age. */
     MESSAGE_BACKLOG_MIN = 3,
     MESSAGE_BACKLOG_AGE_MS = 30 * 60 * 1000,
 };
 
-/* Borrows from the batches, until one of its items is finished. It must not move. */
+/* One e-mail, SMS or push. It points into batches, so it is valid until one of its items is
+ * finished. The struct must not be moved. */
 struct message {
     struct item *items[MESSAGE_NOTIFICATIONS_MAX]; /* Items of one batch are adjacent. */
     const Zhurnal__V1__Notice *notifications[MESSAGE_NOTIFICATIONS_MAX];
-    struct summary summary; /* Its count is that of both lists. */
-    struct arena renewed;   /* Has the notifications that were reread. Reset it at the end. */
+    struct summary summary; /* summary.count is the length of both arrays above. */
+    struct arena renewed;   /* Holds notifications that were read again. Reset it at the end. */
 };
 
 /* Gathers the message for the address of the item `due`. If batches is NULL, the message has only
@@ -33,8 +34,8 @@ void message_gather(
 /* Finds the message that is being sent to this address. */
 void message_find(struct message *message, struct batch_list *batches, struct pacing_key key);
 
-/* Counts an attempt in which the message may have gone out. True: that was the last one for some of
- * its notifications, and the message now has only these. */
+/* Counts an attempt that may or may not have delivered the message. True: some notifications have
+ * used up their attempts, and the message is reduced to those. */
 bool message_note_unclear(struct message *message);
 
 /* The message's id. It is the same each time that the same notifications are sent. */

@@ -142,7 +142,7 @@ void notification_add_work(
     }
 }
 
-/* The Russian verbs here agree with a kind of work of any grammatical gender. */
+/* Adds news of a planned work, such as a test. The Russian verbs fit any grammatical gender. */
 static void add_plan(
     const Zhurnal__V1__Notice *notification, bool is_short, char out[NOTIFICATION_TEXT_SIZE])
 {

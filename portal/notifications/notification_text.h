@@ -28,7 +28,7 @@ const char *notification_footer(const char *portal, bool is_for_staff, const cha
 /* Appends formatted text. Text that does not fit is cut between two letters. */
 __attribute__((format(printf, 2, 3))) void notification_add(
     char out[NOTIFICATION_TEXT_SIZE], const char *format, ...);
-/* The first two change only the first letter. «ОБЖ» does not become small. */
+/* SMALL and CAPITAL change only the first letter. An abbreviation like «ОБЖ» keeps its capital. */
 enum notification_case { NOTIFICATION_SMALL, NOTIFICATION_CAPITAL, NOTIFICATION_ALL_CAPITALS };
 void notification_add_as(
     const char *text, enum notification_case letters, char out[NOTIFICATION_TEXT_SIZE]);
@@ -58,7 +58,7 @@ const char *notification_with(uint32_t number);
 const char *notification_date(uint32_t day, bool is_short, char out[NOTIFICATION_DATE_SIZE]);
 /* Returns the name of the school subject. A substitution may cover all subjects of a colleague. */
 const char *notification_lesson(const Zhurnal__V1__Notice *notification);
-/* Whether it is about a message. A comment has that topic too, but is about a pupil's lesson. */
+/* Whether it announces a message in the journal. A lesson comment shares the topic, but is none. */
 bool notification_is_letter(const Zhurnal__V1__Notice *notification);
 
 #endif

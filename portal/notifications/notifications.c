@@ -23,11 +23,11 @@
 
 /* ---- what the thread holds ---- */
 
-static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* It is exact in JavaScript. */
+static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* JavaScript's largest safe integer. */
 
 enum {
     POLL_MS = 1000,   /* The time between two polls of the journal. */
-    STUCK_MS = 30000, /* `zhurnalctl check` does not warn of a shorter pause: a server restarts. */
+    STUCK_MS = 30000, /* A channel paused this long is stuck. A shorter pause may be a restart. */
     COUNT_MS = 250,   /* The time between two counts of the waiting notifications. */
     /* The most claimed notifications that wait for their turn. The rest stay in the journal. */
     OPEN_OF_ALL_MAX = 10000,
@@ -38,7 +38,7 @@ enum {
 /* The numbers of waiting notifications, at the last count. */
 struct waiting {
     size_t all, at_server[PACING_SERVERS];
-    size_t in_line; /* Excludes refused addresses, which must not keep others out. */
+    size_t in_line; /* Without those for refused addresses, which must not block new ones. */
     uint32_t lacking_channels;
     uint64_t waited_ms;
 };
@@ -49,20 +49,20 @@ struct notifications {
     const struct portal_config *config;
     struct attempts *attempts;
     struct spool spool;
-    int weekly; /* The file from weekly_open(). */
+    int weekly; /* The descriptor of the file that says who got a weekly checkpoint when. */
     struct batch_list batches;
     struct message message; /* The message whose attempt is being begun or ended. */
     uint64_t deliverer;
     uint64_t seen_index;    /* The journal is read up to here. */
-    struct backlog backlog; /* What was found there, and is not claimed yet. */
+    struct backlog backlog; /* Notifications found up to seen_index, and not claimed yet. */
     uint64_t polled_ms;     /* When a poll last found nothing more. */
     struct days_wait days;
     uint64_t days_polled_ms;
     struct pacing pacing;
-    enum mailbox_state mailbox; /* The mailbox's last answer for a notification. */
+    enum mailbox_state mailbox; /* Whether the daily limit allowed an e-mail when last asked. */
     struct {
         uint64_t paused_at_ms; /* Since when messages wait for this server. 0: none wait. */
-        char service[COURIER_SERVICE_SIZE]; /* From the last answer that made a message wait. */
+        char service[COURIER_SERVICE_SIZE]; /* The push service of the last delaying answer. */
     } servers[PACING_SERVERS];
     struct waiting counted;
     uint64_t counted_ms;
@@ -104,8 +104,8 @@ static void end_if_finished(struct notifications *n, struct batch *batch)
     }
 }
 
-/* Pauses while this portal cannot claim, so no other portal may count on it. The first pauses are
- * short: notifications_set_registered() may end the wait, but misses an absence of seconds. */
+/* Pauses after a failed claim, and meanwhile tells other portals not to count on this one. The
+ * first pauses are short, as notifications_set_registered() misses a school's brief absence. */
 static void wait_unable(struct notifications *n)
 {
     const unsigned pause_ms = n->unable_ms == 0 ? PACING_FAILED_PAUSE_MS : 2 * n->unable_ms;
@@ -140,7 +140,7 @@ static uint64_t age_of(const struct spool_batch *spool)
     return age_ms > 0 ? (uint64_t)age_ms : 0;
 }
 
-/* Batches of changed days are sent first, so they get what is left of a daily limit. */
+/* Queues the batch. Changed school days go first, to get what is left of the daily e-mail limit. */
 static void insert_batch(struct notifications *n, struct batch *batch)
 {
     struct batch *other = TAILQ_FIRST(&n->batches);
@@ -163,7 +163,7 @@ static void begin_batch(struct notifications *n, const struct spool_batch *spool
     }
     if (code != GRPC_OK) {
         spool_remove(spool);
-        if (!is_again) { /* Otherwise a restore may have lost the batch's entries. */
+        if (!is_again) { /* After a restart, a refusal may just be due to a restore: no wait. */
             wait_after_refusal(n, code);
         }
         return;
@@ -226,8 +226,9 @@ static void count_waiting(struct notifications *n)
     }
 }
 
-/* Only a sent notification ends a pause. So a pause counts only while some wait, or the portal
- * would never claim again. But at a server that refuses all for good, none waits, and it counts. */
+/* Whether the server counts as paused. Only a sent notification ends a failure, so it counts only
+ * while notifications wait, or the portal would never take new ones. The exception is a server that
+ * refuses every message for good: nothing waits for it, but it counts. */
 static bool is_paused(const struct notifications *n, unsigned server)
 {
     return pacing_drops_all(&n->pacing, server, n->counted_ms) ||
@@ -324,8 +325,8 @@ static void take(struct notifications *n, struct spool_batch spool)
     }
 }
 
-/* A batch has notifications of all channels, so one paused server is enough to leave it to another
- * portal. Push services do not count, because they would refuse that portal too. */
+/* Whether to let another portal send new notifications. A batch has all channels, so one failing
+ * server is enough. Push services do not count: they would refuse the other portal too. */
 static bool leaves_to_other(const struct notifications *n)
 {
     for (unsigned i = COURIER_EMAIL; i < COURIER_PUSH; i++) {
@@ -342,8 +343,8 @@ static bool may_take(const struct notifications *n)
     return !leaves_to_other(n) && n->counted.in_line < OPEN_OF_ALL_MAX;
 }
 
-/* Claims the changed days if they have waited enough, or if is_now and they differ. A long queue
- * does not hold them back. False: the nodes have not answered. */
+/* Takes on the notifications of changed school days once their wait is over, or at once if is_now
+ * and there are any. A long queue does not delay them. False: the nodes have not answered. */
 static bool take_days(struct notifications *n, bool is_now)
 {
     const struct days_wait *wait = &n->days;
@@ -363,7 +364,8 @@ static bool take_days(struct notifications *n, bool is_now)
     return true;
 }
 
-/* A full or blocked mailbox is reported at the first poll, because it may stay so for hours. */
+/* Records how many families were not reached: periodically, but at once if the mailbox is full or
+ * blocked, because that may last for hours. */
 static void report_unreached(struct notifications *n)
 {
     const int64_t period_ms = UNSENT_DAYS_REPORT_MINUTES * unsent_days_minute_ms(&n->unsent);
@@ -400,7 +402,7 @@ static void reset_poll(struct notifications *n)
     n->backlog = (struct backlog){0};
 }
 
-/* False: there is nothing more for now. */
+/* Claims the listed notifications, or waits for more. False: there is nothing more for now. */
 static bool take_found(struct notifications *n, const Zhurnal__V1__ListNoticesResponse *reply)
 {
     const uint64_t progress = reply->progress_index;
@@ -424,7 +426,7 @@ static bool take_found(struct notifications *n, const Zhurnal__V1__ListNoticesRe
     return is_more;
 }
 
-/* False: there is nothing more for now. */
+/* Asks the journal for notifications and digests to send. False: nothing more for now. */
 static bool poll_journal(struct notifications *n)
 {
     struct arena arena;
@@ -433,7 +435,7 @@ static bool poll_journal(struct notifications *n)
     bool is_more =
         may_take(n) && unsent_list(&n->unsent, n->seen_index, &arena, &message) == GRPC_OK;
     const Zhurnal__V1__ListNoticesResponse *reply = is_more ? message : NULL;
-    /* A digest may name only claimed changes. Otherwise nobody would report their undoing. */
+    /* Claim changed days before a digest names them, or nobody would be told if they are undone. */
     if (reply != NULL && reply->due_digest != NULL && !take_days(n, true)) {
         is_more = false;
     } else if (reply != NULL && reply->due_digest != NULL) {
@@ -465,8 +467,8 @@ static bool are_quiet_hours(const struct notifications *n, enum courier_channel 
             courier_quiet_hours(n->config, channel), unsent_school_time_ms(&n->unsent));
 }
 
-/* Such a change ignores quiet hours: when they end, a child may have left for a school that is
- * closed. From noon on, the coming morning is tomorrow's. */
+/* Whether the notification changes the start of the coming morning (after noon: tomorrow's). It
+ * then ignores quiet hours: when they end, a child may have left for a closed school. */
 static bool changes_coming_morning(
     const struct notifications *n, const Zhurnal__V1__Notice *notification)
 {
@@ -585,7 +587,6 @@ static void log_failure(const struct notifications *n, const struct courier_answ
     }
 }
 
-/* Ends the attempt at n->message. */
 static void note_answer(struct notifications *n, const struct courier_answer *answer)
 {
     struct item *first = n->message.items[0];
@@ -629,7 +630,7 @@ static bool is_wanted_still(struct notifications *n, struct message *message)
     size_t unwanted = 0;
     for (size_t i = 0; i < message->summary.count; i++) {
         const Zhurnal__V1__Notice *notification = message->notifications[i];
-        size_t first = 0; /* The first one about this pupil. The journal is asked once for each. */
+        size_t first = 0; /* The first notification about this pupil. Ask only once per pupil. */
         while (message->notifications[first]->ref->pupil != notification->ref->pupil) {
             first++;
         }
@@ -680,7 +681,7 @@ static bool begin_email(struct notifications *n, struct item *first, struct cour
     return attempts_begin(n->attempts, first->key, &message);
 }
 
-/* False: out of memory. */
+/* Writes the text of n->message and starts to send it. False: out of memory. */
 static bool begin_message(struct notifications *n)
 {
     char subject[NOTIFICATION_TEXT_SIZE];
@@ -708,7 +709,7 @@ static void hand_over(struct notifications *n, struct item *item)
         .outcome = COURIER_FAILED, .reason = "the portal's settings name no server for them"};
     static const struct courier_answer no_memory = {
         .outcome = COURIER_DOWN, .reason = "out of memory"};
-    /* Only the late batch is given up. Younger notifications continue to wait. */
+    /* A batch past its time limit is gathered alone, so newer ones are not given up with it. */
     const bool is_late = pacing_is_late(item->batch->taken_ms, steady_clock_ms());
     if (!is_late && item->key.server == COURIER_EMAIL && !is_mailbox_open(n)) {
         return;
@@ -740,8 +741,8 @@ static void wait_for_answer(struct notifications *n, unsigned ms)
 
 /* ---- the thread ---- */
 
-/* After a restore, the indexes in memory are invalid, and a waiting notification may be of a lost
- * fact. So continue as after a start: the journal says which batches of the spool it still has. */
+/* After a restore, the log indexes in memory are invalid, and a waiting notification may be about a
+ * lost fact. So start over from the batches on disk, and keep those that the journal still has. */
 static void begin_anew(struct notifications *n)
 {
     while (attempts_are_under_way(n->attempts, true)) {
@@ -754,8 +755,8 @@ static void begin_anew(struct notifications *n)
     spool_each(&n->spool, resume, n);
 }
 
-/* A restored cluster may be a rehearsal, which must not write to real families. The epoch is that
- * of this thread's own connections, because they may reach a restored node first. */
+/* Whether sending awaits confirmation: a restored cluster may be a test, and must not write to real
+ * families. It uses this thread's own epoch, as its connections may see a restore first. */
 static bool is_held_back(const struct notifications *n)
 {
     return n->config->needs_confirmation && n->unsent.epoch != n->config->confirmed_epoch;
@@ -801,7 +802,7 @@ static void run(void *arg)
             idle(n);
         }
     }
-    while (attempts_are_under_way(n->attempts, false)) { /* A push that comes twice does no harm. */
+    while (attempts_are_under_way(n->attempts, false)) { /* Not for pushes: a repeat is harmless. */
         wait_for_answer(n, POLL_MS);
     }
     drop_all(n);

@@ -17,17 +17,17 @@
 enum { NOTIFICATIONS_REFUSAL_SIZE = 400 };
 
 struct notifications_trouble {
-    /* How long the oldest notification has waited since its claim, also across restarts. One is
-     * ignored if its own address is to blame, or if this portal has no server for it. */
+    /* How long the oldest unsent notification has waited at this portal, also across restarts. It
+     * ignores those whose own address is at fault, or for which this portal has no server. */
     uint64_t waited_ms;
-    /* The push services that are stuck, as in courier_answer.service, with commas between them. */
+    /* The push services that keep refusing, each with its answer, separated by commas. */
     char push_refusal[NOTIFICATIONS_REFUSAL_SIZE];
 };
 
 struct notifications;
 
-/* Does nothing where the configuration has no server to send to, or notifications wait for a
- * confirmation: *out is NULL then. config and keys are borrowed. */
+/* Starts the sending thread. Sets *out to NULL instead if no server is configured, or sending must
+ * first be confirmed. config and keys are borrowed. */
 int notifications_start(struct notifications **out, const struct portal_config *config,
     const struct keys *keys, struct error *err);
 /* Waits at most some seconds for the messages that are being handed over. May be NULL. */

@@ -14,7 +14,7 @@ enum { DOUBLINGS_MAX = 6 };
 /* The rules for the case that a server has received an address, and has refused its message. */
 static const struct rule {
     enum pacing_verdict verdict;
-    bool blames_address, blames_server; /* With both, the server's other answers decide. */
+    bool blames_address, blames_server; /* If both, answers for other addresses decide the blame. */
 } RULES[COURIER_OUTCOMES] = {
     [COURIER_WRONG_ADDRESS] = {PACING_REST, .blames_address = true},
     [COURIER_REFUSED] = {PACING_ENDED, .blames_address = true},
@@ -151,8 +151,8 @@ bool pacing_is_refused(const struct pacing *pacing, struct pacing_key key)
     return address != NULL && address->refusal != NULL;
 }
 
-/* Whether the server has not refused one of the last addresses that it served. On a quiet day,
- * nothing else shows that a server works. */
+/* Whether one of the last addresses for which the server took a message is still not refused. On a
+ * quiet day, nothing else shows that a server works. */
 static bool serves_somebody(const struct pacing *pacing, const struct pacing_server *server)
 {
     for (size_t i = 0; i < sizeof server->served / sizeof *server->served; i++) {
@@ -164,8 +164,8 @@ static bool serves_somebody(const struct pacing *pacing, const struct pacing_ser
     return false;
 }
 
-/* Many addresses that are refused without a fault of their own have a common cause, such as their
- * mobile operator. */
+/* If the answer does not blame the address, it is at fault only while few addresses are refused so.
+ * Many would have a common cause, such as their mobile operator. */
 bool pacing_is_to_blame(const struct pacing *pacing, struct pacing_key key)
 {
     const struct pacing_server *server = &pacing->servers[key.server];
@@ -220,8 +220,8 @@ static uint64_t doubled(uint64_t first_ms, unsigned failures)
     return first_ms << min_u64(failures, DOUBLINGS_MAX);
 }
 
-/* Parallel attempts lengthen the pause only once. So do attempts at one address: a setting may
- * mistake its fault for one of the account, and that must not lengthen the pause for everybody. */
+/* Pauses the server, and doubles the pause unless the attempt was parallel or at the same address:
+ * a setting may mistake one address's fault for the account's, which would delay everybody. */
 static void pause_server(struct pacing_server *server, uint64_t hash, uint64_t now_ms)
 {
     if (server->pause_ms == 0) {
@@ -254,7 +254,8 @@ static unsigned count_unblamed(const struct pacing *pacing, unsigned server)
     return count;
 }
 
-/* A server may have only one address. So one COURIER_FAILED is enough, unless it just worked. */
+/* Counts a refusal towards PACING_REFUSALS_MAX. COURIER_FAILED reaches that limit at once, unless
+ * the server has just worked, because there may be no other address to try. */
 static void count_against(
     struct pacing_server *server, enum courier_outcome outcome, uint64_t now_ms)
 {
@@ -264,8 +265,8 @@ static void count_against(
     server->refused_ms = now_ms;
 }
 
-/* A push service may have too few devices for PACING_REFUSALS_MAX. One device that it blames says
- * nothing about the service. */
+/* Whether a push service seems to refuse everybody, though it has too few devices to reach
+ * PACING_REFUSALS_MAX. A single refusal that blames its device is not enough. */
 static bool refuses_all_devices(const struct pacing *pacing, const struct pacing_address *address)
 {
     const struct pacing_server *server = &pacing->servers[address->key.server];
@@ -305,7 +306,7 @@ static enum pacing_verdict note_refusal(struct pacing *pacing, struct pacing_add
         server->refusals = PACING_REFUSALS_MAX;
     }
     server->unblamed = count_unblamed(pacing, address->key.server);
-    server->pause_ms = 0; /* The server has answered. */
+    server->pause_ms = 0; /* The server has answered, so its next pause is short again. */
     if (rule->verdict == PACING_REST ||
         (rule->blames_address && keeps_failing(server, address, now_ms))) {
         address->rests_until_ms = now_ms + MS_IN_DAY;

@@ -17,13 +17,13 @@ enum {
     PACING_FAILED_PAUSE_MS = 10000,
     /* A server that refuses this many new addresses in a row is failing, whatever it answers. */
     PACING_REFUSALS_MAX = 3,
-    /* An SMS that may have gone out costs money at each attempt, and its reader gets it again. */
+    /* The most attempts at an SMS that may have gone out: each costs money, and may repeat it. */
     PACING_UNCLEAR_ATTEMPTS_MAX = 3,
     /* After this time a notification is given up, and an address that kept failing is suspended. */
     PACING_GIVE_UP_MS = 3 * 24 * 60 * 60 * 1000,
 };
 
-/* A server has the number of its channel. The push services have those from COURIER_PUSH on. */
+/* Servers are numbered like their channels. Push services are numbered from COURIER_PUSH on. */
 enum { PACING_NO_SERVER = 0, PACING_SERVERS = COURIER_PUSH + PUSH_SERVICES_MAX };
 
 /* Identifies an address by a hash, so it has no personal data. */
@@ -33,20 +33,20 @@ struct pacing_key {
     uint64_t hash;
 };
 
-/* Zero all fields at first, except retry_ms. */
+/* The retry state of all servers and addresses. Zero all fields at first, except retry_ms. */
 struct pacing {
     uint64_t retry_ms; /* The pause after an address's first refusal. It grows up to 64-fold. */
 
     /* Private. */
     struct pacing_server {
-        uint64_t until_ms, pause_ms; /* The pause after the server accepted nothing. */
-        uint64_t failed_hash;        /* The address at which that last happened. */
-        uint64_t accepted_ms;        /* When the server last accepted a message. */
-        unsigned refusals;           /* Refusals of new addresses since accepted_ms, */
-        uint64_t refused_ms;         /* and the time of the last one. */
-        /* When a message was last given up because of its answer. 0: none since accepted_ms. */
+        uint64_t until_ms, pause_ms; /* End and length of the pause of the whole server. */
+        uint64_t failed_hash; /* The hash of the address whose attempt last paused the server. */
+        uint64_t accepted_ms; /* When the server last accepted a message. */
+        unsigned refusals;    /* Refusals of new addresses since accepted_ms. */
+        uint64_t refused_ms;  /* When the last of `refusals` happened. */
+        /* When this server's refusal last ended a message for good. 0: none since accepted_ms. */
         uint64_t dropped_ms;
-        unsigned unblamed;  /* Addresses that it refuses without blaming them. */
+        unsigned unblamed;  /* How many addresses are refused without being blamed for it. */
         uint64_t served[2]; /* The last two addresses whose messages it took. 0: none. */
         uint64_t held_until_ms;
     } servers[PACING_SERVERS];
@@ -79,7 +79,7 @@ enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,
 
 /* Whether the address is suspended. That lasts for a day after PACING_REST. */
 bool pacing_rests(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms);
-/* Call this when the journal has recorded the suspension. It then decides when that ends. */
+/* Forgets the address. Call it when the journal has recorded its suspension, and so controls it. */
 void pacing_forget(struct pacing *pacing, struct pacing_key key);
 
 /* Makes all messages for this server wait until that time, without counting it as failing. */

@@ -11,14 +11,14 @@
 enum {
     PUSH_ADDRESS_SIZE = 2048, /* With the NUL. */
     PUSH_ORIGIN_SIZE = 272,
-    PUSH_SERVICES_MAX = 8, /* Further words of push_hosts count as one service with the last. */
+    PUSH_SERVICES_MAX = 8, /* Hosts in push_hosts beyond this many share the last service number. */
 };
 
 struct push_address {
     char endpoint[PUSH_ADDRESS_SIZE];
     char origin[PUSH_ORIGIN_SIZE]; /* "https://fcm.googleapis.com" */
-    bool is_local;                 /* The configuration names this server of the same machine. */
-    unsigned service;              /* Which word of push_hosts has its host, from 0. */
+    bool is_local;    /* It is plain HTTP to a server on this machine, which push_hosts allows. */
+    unsigned service; /* Which word of push_hosts has its host, from 0. */
     struct push_browser browser;
 };
 

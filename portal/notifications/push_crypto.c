@@ -141,7 +141,7 @@ static bool agree(
     return ok;
 }
 
-/* The body must already have its header. */
+/* Encrypts the text, and puts it after the header, which the body must already have. */
 static bool add_record(struct push_body *body, const uint8_t secret[SHA256_SIZE], const char *text)
 {
     static const char of_key[] = "Content-Encoding: aes128gcm",

@@ -39,7 +39,7 @@ struct push_body {
 /* Whether the key is a point of the curve. */
 bool push_crypto_is_key(const uint8_t key[PUSH_PUBLIC_SIZE]);
 
-/* The text has at most PUSH_TEXT_MAX bytes. */
+/* Encrypts the text, of at most PUSH_TEXT_MAX bytes, for this browser. */
 bool push_crypto_encrypt(const struct push_browser *browser, const struct push_once *once,
     const char *text, struct push_body *body);
 
@@ -50,7 +50,7 @@ bool push_crypto_public_key(
 /* Neither text may contain a character that JSON would escape. */
 struct push_claims {
     const char *origin, *contact;
-    int64_t expires_s; /* Since 1970 UTC. */
+    int64_t expires_s; /* When the token expires, in seconds since 1970 UTC. */
 };
 
 /* Writes the value of the header Authorization: "vapid t=…, k=…". */

@@ -3,8 +3,8 @@
 enum { SUCCESS = 200, MOVED = 300, BAD_REQUEST = 400, GONE = 410, UNPROCESSABLE = 422 };
 enum { BAD_GATEWAY = 502, GATEWAY_TIMEOUT = 504 };
 
-/* The published refusals of SMS.ru (status_code) and SMSC (error_code). The first row that fits
- * counts. A setting need not name them, so portals of older releases can still read it. */
+/* The documented errors of the SMS providers SMS.ru (status_code) and SMSC (error_code). The first
+ * matching row counts. They are built in, so the setting stays readable for older portals. */
 static const char OF_OPERATOR[] = "status_code:204";
 static const struct {
     const char *texts;
@@ -44,7 +44,7 @@ static struct sms_meaning read_failure(
             return PUBLISHED[i].meaning;
         }
     }
-    /* A wrong template gets 400 for every message, and can be corrected. */
+    /* Retry later: a wrong request template gets HTTP 400 for every message, and can be fixed. */
     if (is_refused || sms_setting_answer_has(answer->body, sms->refusal)) {
         return (struct sms_meaning){COURIER_LATER, "the provider refused the message"};
     }
@@ -55,7 +55,7 @@ static struct sms_meaning read_failure(
     if (answer->status >= MOVED) {
         return (struct sms_meaning){COURIER_FAILED, "the provider accepts no messages"};
     }
-    if (!answer->is_whole) { /* The district's own gateway sends an id only once. */
+    if (!answer->is_whole) { /* A retry is safe at our own gateway: it sends each id only once. */
         return (struct sms_meaning){is_own ? COURIER_FAILED : COURIER_UNCLEAR,
             "the provider stopped answering during this message"};
     }
@@ -68,7 +68,7 @@ struct sms_meaning sms_answer_read(const struct sms_setting *sms, const struct s
     if (!answer->was_asked) {
         return (struct sms_meaning){COURIER_DOWN, "no connection to the provider"};
     }
-    /* Settings that follow an older manual list a missing operator as a fault of the account. */
+    /* An unconnected mobile operator is no fault of the account, though an older manual said so. */
     if (sms_setting_answer_has(answer->body, sms->account_fault) &&
         !sms_setting_answer_has(answer->body, OF_OPERATOR)) {
         return (struct sms_meaning){

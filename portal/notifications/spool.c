@@ -30,7 +30,7 @@ static bool is_only_user(int directory)
 
 int spool_open(struct spool *spool, const char *path, struct error *err)
 {
-    (void)directory_make_one(path, NULL); /* open() says what is wrong. */
+    (void)directory_make_one(path, NULL); /* If this fails, open() reports the error. */
     spool->directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (spool->directory < 0) {
         return error_set(err, STATUS_INVALID,
@@ -108,7 +108,6 @@ void spool_remove(const struct spool_batch *batch)
 
 /* ---- after a start ---- */
 
-/* Reads the next number of a file's name, and skips the hyphen after it. */
 static bool read_number(const char **at, uint64_t *number)
 {
     enum { DECIMAL = 10 };
@@ -160,7 +159,7 @@ static bool read_line(char *text, struct spool_line *line)
     enum { RESULT = COURIER_ID_SIZE, CODE = RESULT + 2, DECIMAL = 10 };
     size_t size = strcspn(text, "\n");
     if (text[size] != '\n' || size <= CODE) {
-        return false; /* The line was cut off, so that notification is sent again. */
+        return false; /* An incomplete line is ignored, so its notification is sent again. */
     }
     char *end;
     text[size] = '\0';

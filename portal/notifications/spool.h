@@ -14,19 +14,19 @@
 enum { SPOOL_NAME_SIZE = 140 };
 
 struct spool {
-    int directory; /* Locked: two portals would send everything twice. */
+    int directory; /* The open directory. It is locked, or two portals would send all twice. */
 };
 
 struct spool_batch {
-    uint64_t from_index, through_index; /* The entries after the first, up to the second. */
-    uint8_t entry_id[UUID_SIZE];        /* The id of the NoticeProgress that claims them. */
-    uint32_t day;                       /* The day of that event. */
-    uint32_t digest_hour;               /* If it is not 0, that event is a DigestProgress. */
-    bool is_of_days;                    /* That event is a DaysProgress. */
+    uint64_t from_index, through_index; /* The entries after from_index, up to through_index. */
+    uint8_t entry_id[UUID_SIZE]; /* The id of the entry by which this portal claims the batch. */
+    uint32_t day;                /* The `day` of the event that claims the batch. */
+    uint32_t digest_hour;        /* Not 0: the batch has this hour's digests (DigestProgress). */
+    bool is_of_days;             /* The batch has changes of school days (DaysProgress). */
     uint64_t deliverer;
     char name[SPOOL_NAME_SIZE];
-    int directory; /* The spool's. The file is open only while it is used: there may be thousands.
-                    */
+    /* The spool's directory. A batch's file is open only while in use: there may be thousands. */
+    int directory;
 };
 
 /* What has become of a notification. */
@@ -43,7 +43,7 @@ void spool_close(struct spool *spool);
 
 /* The caller has set the batch's numbers. Returns false if the file cannot be written. */
 bool spool_create(struct spool *spool, struct spool_batch *batch);
-/* The lines of one message are written at once, so that no part of it is sent again. */
+/* Appends the results of one message in one write, so that no part of it is sent again. */
 bool spool_add(
     const struct spool_batch *batch, const struct spool_line *const *lines, size_t count);
 /* Call this if the batch is finished or was never claimed. Otherwise the next start finds it. */

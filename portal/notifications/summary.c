@@ -331,7 +331,7 @@ const char *summary_sms(
 {
     char names[NOTIFICATION_TEXT_SIZE];
     char text[NOTIFICATION_TEXT_SIZE] = "";
-    /* The whole name of a school is longer than an SMS, and families know it by its number. */
+    /* Use only the school's number, which families know: the whole name is longer than an SMS. */
     const char *number = school + strcspn(school, "0123456789");
     out[0] = '\0';
     if (number[0] != '\0') {

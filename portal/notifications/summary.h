@@ -16,9 +16,9 @@ enum {
 struct summary {
     const Zhurnal__V1__Notice *const *notifications;
     size_t count;
-    uint32_t digest_day; /* 0: it is no digest. */
+    uint32_t digest_day; /* The day of the daily digest. 0: this message is no digest. */
     uint32_t today;      /* By the school's clocks. 0: it is not known. */
-    bool is_of_days;     /* All are about changed days. Some may have lost all their days. */
+    bool is_of_days; /* All are about changed school days. Some may have no days left to report. */
 };
 
 /* Each of the next four functions writes a text into out, and returns out. */
@@ -34,13 +34,13 @@ bool summary_has_news(const struct summary *summary);
 
 /* ---- pieces, for digest.h and day_text.h ---- */
 
-/* The text of an e-mail, of SUMMARY_TEXT_SIZE. */
+/* The text of an e-mail, built in a buffer of SUMMARY_TEXT_SIZE bytes. */
 struct summary_body {
     char *text;
     size_t size;
     bool is_full;
 };
-/* Appends `before` (except at the start) and the line. A full text ends by naming the diary. */
+/* Appends `before` (except at the start) and the line. If full, ends with "see the diary". */
 void summary_add_to_body(struct summary_body *body, const char *before, const char *line);
 /* How many letters an SMS has left beside this text and `kept` more. */
 size_t summary_sms_room(const char *text, size_t kept);

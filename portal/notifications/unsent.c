@@ -58,7 +58,7 @@ bool unsent_is_past(const struct unsent *unsent, const Zhurnal__V1__Notice *noti
         notification->last_day < civil_day_of_number(trusted_ms / MS_IN_DAY);
 }
 
-/* Whether the outcome is still unknown after this attempt. A malformed entry is never recorded. */
+/* Whether it is still unknown if the entry was recorded. A malformed one certainly was not. */
 static bool stays_unknown(const struct unsent *unsent, bool was_unknown, enum grpc_code code)
 {
     bool is_settled =
@@ -66,8 +66,8 @@ static bool stays_unknown(const struct unsent *unsent, bool was_unknown, enum gr
     return !is_settled && (was_unknown || outcome_is_left_open(code));
 }
 
-/* Records the events as SYSTEM. Until the outcome is known, the same bytes are sent again.
- * GRPC_CANCELLED: stopped before that. */
+/* Records the events in the role SYSTEM, and resends the same entry until the outcome is known.
+ * GRPC_CANCELLED: the thread was stopped before that. */
 static enum grpc_code record(struct unsent *unsent, const uint8_t entry_id[UUID_SIZE],
     Zhurnal__V1__Event **events, size_t count, bool is_unknown, uint64_t *index)
 {
@@ -172,7 +172,7 @@ static void fill_outcome(const struct item *item, Zhurnal__V1__Event *event, uni
         zhurnal__v1__notice_delivered__init(&outcome->delivered);
         outcome->delivered.notice = item->notification->ref;
         outcome->delivered.provider_id =
-            (char *)(uintptr_t)item->result.provider_id; /* Only read. */
+            (char *)(uintptr_t)item->result.provider_id; /* Safe cast: it is only read. */
         event->kind_case = ZHURNAL__V1__EVENT__KIND_NOTICE_DELIVERED;
         event->notice_delivered = &outcome->delivered;
     }
@@ -220,7 +220,7 @@ static void make_id(const struct unsent *unsent, const Zhurnal__V1__NoticeRef *r
     sha256_update_u64(&sha, ref->pupil);
     sha256_update_u64(&sha, ref->person);
     sha256_update_u32(&sha, (uint32_t)ref->channel);
-    if (ref->device != 0) { /* The spool of an earlier release has ids without it. */
+    if (ref->device != 0) { /* Skip 0, so that ids in an earlier release's spool still match. */
         sha256_update_u32(&sha, ref->device);
     }
     sha256_final(&sha, hash);
@@ -236,7 +236,7 @@ static bool is_proved(const struct unsent *unsent, const Zhurnal__V1__Notice *no
     keys_address_code(
         unsent->keys, &owner, (unsigned)notification->ref->channel, notification->address, code);
     return strcmp(code, notification->code) == 0 &&
-        (notification->ref->device != 0 || /* pacing_key_of() checks its address. */
+        (notification->ref->device != 0 || /* pacing_key_of() checks a push's address. */
             courier_address_is_valid(
                 (enum courier_channel)notification->ref->channel, notification->address));
 }
@@ -284,8 +284,8 @@ static bool add_families(struct batch *batch, const Zhurnal__V1__ListNoticesResp
     return true;
 }
 
-/* An earlier release's spool has no lines for outlooks. So mark the outlooks of a digest that was
- * sent as done, or they would go out as a second digest. */
+/* Marks the "what is due next" items of a sent digest as done. An earlier release did not save
+ * their results, so they would go out as a second digest. */
 static void end_outlooks(struct batch *batch, const Zhurnal__V1__NoticeRef *sent)
 {
     for (size_t i = 0; i < batch->count; i++) {
@@ -301,7 +301,7 @@ static void end_outlooks(struct batch *batch, const Zhurnal__V1__NoticeRef *sent
 
 static void note_done(void *arg, const struct spool_line *line)
 {
-    enum { CODES_OF_CLASS = 100, ACCEPTED = 2 }; /* In SMTP and in HTTP. */
+    enum { CODES_OF_CLASS = 100, ACCEPTED = 2 }; /* SMTP and HTTP codes 2xx mean success. */
     struct batch *batch = arg;
     for (size_t i = 0; i < batch->count; i++) {
         struct item *item = &batch->items[i];
@@ -458,7 +458,7 @@ static bool read_days(struct unsent *unsent, struct batch *batch)
     return reply != NULL;
 }
 
-/* The very first batch is not sent, because its notifications are from before delivery began. */
+/* A school's very first batch stays empty: its entries are from before sending was switched on. */
 bool unsent_read(struct unsent *unsent, struct batch *batch)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
@@ -530,9 +530,9 @@ static enum grpc_code check_access(struct unsent *unsent, const Zhurnal__V1__Not
     return code == GRPC_OK && !may ? GRPC_NOT_FOUND : code;
 }
 
-/* Whether the journal still lists the notification: a message may be withdrawn, or its reader
- * dismissed. GRPC_NOT_FOUND: no. An older node ignores `only`, and knows no withdrawals. It never
- * says no: it reads on to the entry that claimed the notification, or fills its answer. */
+/* Whether the journal still lists the notification (GRPC_NOT_FOUND: no). A message may have been
+ * withdrawn, or its reader dismissed. An older node knows no withdrawals and ignores `only`. It
+ * never gives a false "no", as its answer either has notifications or goes past ref->index. */
 static enum grpc_code check_listed(struct unsent *unsent, Zhurnal__V1__NoticeRef *ref)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;

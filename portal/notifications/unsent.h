@@ -21,10 +21,10 @@ struct unsent {
     uint64_t min_index;      /* The index of our last NoticeProgress, which a node may lack. */
     uint64_t epoch;          /* The epoch of all indexes that are kept in memory. 0: unknown. */
     int64_t school_ahead_ms; /* How far the school's clocks are ahead of the steady clock. */
-    int64_t uncertain_ms;    /* This much of it may be a wrong jump (ListNoticesResponse). */
+    int64_t uncertain_ms;    /* How much of school_ahead_ms may come from a wrong clock jump. */
     bool knows_time;         /* An older node does not report the school's time. */
-    int64_t digests_hour;    /* In this hour of the school's clocks no more digests are due. */
-    uint64_t days_index; /* The through_index of the newest DaysProgress that a node has named. */
+    int64_t digests_hour; /* The hour, by the school's clocks, in which no more digests are due. */
+    uint64_t days_index;  /* The log index up to which changed school days are known as claimed. */
     char school_name[UNSENT_SCHOOL_NAME_SIZE]; /* "": not known. unsent_read() asks for it. */
 };
 
@@ -32,15 +32,15 @@ struct item {
     const Zhurnal__V1__Notice *notification; /* In the arena of its batch. */
     struct batch *batch;
     bool is_done, is_under_way;
-    bool has_failed;     /* Its message failed. `result` says so only for a message's first item. */
-    bool has_checkpoint; /* Its e-mail that is under way has one (weekly.h). */
-    unsigned unclear;    /* How often it may have gone out. */
-    struct spool_line result; /* Its id is set from the beginning. */
+    bool has_failed;     /* Sending failed. In `result`, only a message's first item shows that. */
+    bool has_checkpoint; /* The e-mail being sent includes the weekly checkpoint (weekly.h). */
+    unsigned unclear;    /* Attempts after which it is unknown whether the message went out. */
+    struct spool_line result; /* What is saved in the spool. Its id is set from the start. */
     struct pacing_key key;
-    uint64_t tried_ms; /* When it last failed. 0: never. */
+    uint64_t tried_ms; /* When sending this item last failed. 0: never. */
 };
 
-/* The family of a child who must come at another time, or not at all. */
+/* A family that must be told that its child comes to school at another time, or not at all. */
 struct family {
     uint64_t number;
     bool has_notification, is_reached;
@@ -52,13 +52,14 @@ struct batch {
     struct arena arena;
     struct item *items;
     size_t count, room, open;
-    uint64_t taken_ms;   /* When it was read, by the steady clock. */
-    uint64_t earlier_ms; /* How long it had waited in the spool before. */
-    /* The remaining fields are for a batch of changed days. */
+    uint64_t taken_ms;   /* When the batch was read from the journal, by the steady clock. */
+    uint64_t earlier_ms; /* How long the batch had waited on disk before taken_ms. */
+    /* The remaining fields are only for a batch about changes of pupils' school days. */
     struct family *families;
     size_t n_families, room_of_families;
     uint32_t changed_day;
-    uint32_t reported_unreached; /* UINT32_MAX: unknown, as an earlier run may have reported. */
+    /* The number of unreached families last recorded. UINT32_MAX: unknown after a restart. */
+    uint32_t reported_unreached;
     uint64_t reported_ms;
 };
 TAILQ_HEAD(batch_list, batch);
@@ -78,9 +79,9 @@ void unsent_renew(struct unsent *unsent);
 enum grpc_code unsent_list(
     struct unsent *unsent, uint64_t after, struct arena *arena, const void **reply);
 
-/* Records the batch's NoticeProgress, DigestProgress or DaysProgress. is_again: an attempt before a
- * restart may have done it. GRPC_ABORTED: somebody else has these notifications. GRPC_CANCELLED:
- * nobody knows, since the caller was stopped. */
+/* Claims the batch for this portal by a NoticeProgress, DigestProgress or DaysProgress. is_again:
+ * it may have been claimed before a restart. GRPC_ABORTED: another portal has claimed these
+ * notifications. GRPC_CANCELLED: the thread was stopped, and the outcome is unknown. */
 enum grpc_code unsent_take_over(
     struct unsent *unsent, const struct spool_batch *spool, bool is_again);
 

@@ -70,7 +70,7 @@ bool unsent_days_poll(struct unsent *unsent, struct days_wait *wait)
 
 /* ---- a message that has waited ---- */
 
-/* *found is NULL if the journal has nothing for this subscription and pupil. */
+/* Reads a notification again. *found is NULL if there is none for this subscription and pupil. */
 static enum grpc_code find_anew(struct unsent *unsent, struct message *message,
     Zhurnal__V1__ListNoticesRequest *request, const Notice **found)
 {
@@ -168,7 +168,7 @@ static void sort_families(struct batch *batch)
     batch->n_families = kept;
 }
 
-/* A notification that is dropped because it is no longer true leaves nobody to reach. */
+/* Counts the families. One whose notification was dropped as no longer true counts as reached. */
 static void count_families(struct batch *batch, Zhurnal__V1__FamiliesUnreached *counts)
 {
     sort_families(batch);

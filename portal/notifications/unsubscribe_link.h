@@ -8,7 +8,7 @@
 
 #define UNSUBSCRIBE_PATH "/unsubscribe/"
 
-enum { UNSUBSCRIBE_SECRET_SIZE = 65 }; /* What follows the path, with its NUL. */
+enum { UNSUBSCRIBE_SECRET_SIZE = 65 }; /* The link's text after UNSUBSCRIBE_PATH, with its NUL. */
 
 void unsubscribe_link_secret(const struct keys *keys, const struct keys_owner *owner,
     const char *address, char secret[UNSUBSCRIBE_SECRET_SIZE]);

@@ -21,14 +21,14 @@ enum {
     NOTE_MAX = 512
 };
 
-/* One record for each reader. The file is not flushed: a lost record costs one more checkpoint. */
+/* When a reader last got a checkpoint. Not flushed: if it is lost, he just gets one more. */
 struct sent {
     uint64_t person;
     int64_t at_ms;
 };
 
-/* Returns the offset of the person's record, or that of the end. *at_ms stays as it is without one.
- */
+/* Returns the offset of the person's record, and sets *at_ms. Without one, returns the file's
+ * end. */
 static off_t find(int file, uint64_t person, int64_t *at_ms)
 {
     struct sent records[RECORDS_AT_ONCE];

@@ -11,8 +11,8 @@ enum { WEEKLY_TEXT_SIZE = 900 };
  * in memory if there is none. The caller closes it. -1: no e-mail gets a checkpoint. */
 int weekly_open(const struct portal_config *config);
 
-/* Writes what ends the e-mail of this notification. False, and out is empty: the reader has got a
- * checkpoint in the last seven days, or the nodes sign none. */
+/* Writes the school's checkpoint as text for the end of this notification's e-mail. False, with out
+ * empty: the reader got one in the last seven days, or the nodes sign none. */
 bool weekly_text(int file, struct unsent *unsent, const Zhurnal__V1__NoticeRef *notification,
     char out[WEEKLY_TEXT_SIZE]);
 /* Call this when the mail server has accepted an e-mail with a checkpoint. */

@@ -59,7 +59,7 @@ bool printed_proof_read(struct bytes text, struct printed_proof *proof)
     return false;
 }
 
-/* A printout names its epoch, so only the recoveries after that epoch began set the limit. */
+/* How many entries of a printout must still match: the least `kept` of later epochs' recoveries. */
 static uint64_t limit_of(uint64_t epoch, const Zhurnal__V1__GetProofResponse *reply)
 {
     uint64_t limit = COMPARISON_NO_LIMIT;

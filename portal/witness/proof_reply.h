@@ -12,8 +12,8 @@ bool proof_reply_continues(
     const Zhurnal__V1__GetProofResponse *reply, const struct checkpoint *old);
 
 void proof_reply_add_keys(const Zhurnal__V1__GetProofResponse *reply, struct note_keys *keys);
-/* Starts `keys` with those of the log.pub beside this certificate of the CA, or empty. A forger can
- * make a node forget a key, and an old printout would then look false. Waits for the disk. */
+/* Sets `keys` to those in the file log.pub beside the CA's certificate, if any. Otherwise a forger
+ * could make a node forget a key, and an old printout would look false. Waits for the disk. */
 void proof_reply_own_keys(const char *authority, struct note_keys *keys);
 
 #endif

@@ -56,7 +56,7 @@ const Zhurnal__V1__GetProofResponse *school_check_ask_proof(
         check, place, (struct nodes_question){.request = &request.base, .needs_newest = true});
 }
 
-/* Even a node that lags or is cut off answers this call. It may be the only one with an alarm. */
+/* Calls GetProof even at a node that lags or is cut off, since only it may have an alarm. */
 static const Zhurnal__V1__GetProofResponse *ask_at_any_age(
     struct school_check *check, unsigned place)
 {
@@ -136,15 +136,15 @@ static void compare_node(struct school_check *check, unsigned place)
     check->place = place;
     if (witness_check(&one, &check->kept, &finding, &err) != STATUS_OK) {
         note_failure(check, &err);
-        check->has_files = err.status == STATUS_UNAVAILABLE; /* Otherwise `kept` may be outdated. */
+        check->has_files = err.status == STATUS_UNAVAILABLE; /* Other errors may outdate `kept`. */
     } else if (witness_school_alarm(&check->kept) == NULL) {
         school_check_set(check->memory, "sameAt", options->now);
         check->has_closed |= finding.accepted;
     }
 }
 
-/* A node without its key, or with a damaged tree, still shows marks, and no witness can compare
- * them. A forger needs only to change one node and to delete its key. */
+/* Notes a node that gives no proof. It still shows marks that no witness can check, so a forger
+ * could change one node and then delete its signing key or damage its tree. */
 static void note_refusal(struct school_check *check)
 {
     check->has_no_key |=
@@ -191,8 +191,8 @@ static void ask_nodes(struct school_check *check)
     }
 }
 
-/* Asks the nodes for the result of their own comparison of entries and hashes. Nothing proves that
- * result. Two places may lead to the same node. */
+/* Asks each node whether its own check of entries against hashes found a difference. That answer is
+ * not proved. Two addresses may lead to the same node, which is counted once. */
 static json_t *ask_self_checks(struct school_check *check)
 {
     Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
@@ -311,7 +311,8 @@ static const char *word_of_cases(const json_t *cases)
     return NULL;
 }
 
-/* One silent witness is enough for a warning, because the others may belong to a forger. */
+/* Sums up the witnesses' state. One silent witness gives a warning: the others may be a
+ * forger's. */
 static const char *word_of_witnesses(const struct school_check *check)
 {
     const char *word = "unwitnessed";

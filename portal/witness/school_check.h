@@ -13,16 +13,16 @@
 
 struct json_t; /* jansson's. */
 
-enum { SCHOOL_CHECK_SILENCE_S = 86400 }; /* A witness that has confirmed nothing newer is silent. */
+enum { SCHOOL_CHECK_SILENCE_S = 86400 }; /* A witness is "silent" if it confirms nothing so long. */
 
 struct school_check_options {
     struct nodes_blocking *caller;
-    const char *directory; /* What the portal remembers of the cluster's schools. */
+    const char *directory; /* Where the portal stores its witness data of all schools. */
     const struct note_keys *log_keys;
     uint8_t cluster[UUID_SIZE];
     uint64_t school;
-    uint64_t person;     /* A head or deputy, for whom entries are read. 0: none are read. */
-    const char *outcome; /* The head ends the portal's alarms with these words. NULL: not now. */
+    uint64_t person;     /* The head or deputy in whose name entries are read. 0: none are read. */
+    const char *outcome; /* The head teacher's text that closes the portal's alarms, or NULL. */
     int64_t now;         /* Seconds since 1970. */
 };
 

@@ -13,15 +13,15 @@ struct school_check {
     const struct school_check_options *options;
     struct note_keys log_keys;
     struct witness_school kept;
-    /* The file portal.json in the school's folder. `witnesses` has all that the journal has ever
-     * listed, `cases` what their statements have shown, and `outcomes` what the head has said. */
+    /* The file portal.json in the school's folder, and its lists: all witnesses that the journal
+     * ever had, the alarms from their statements, and the head's texts that closed alarms. */
     json_t *memory, *witnesses, *cases, *outcomes;
     json_t *strangers; /* The names of witnesses that sign, but are not recorded. */
     json_t *audits;    /* As the journal lists them. NULL: no node has listed them. */
 
-    bool has_files;  /* `kept` is what the disk holds. */
-    bool may_save;   /* `memory` is what the disk holds. */
-    bool has_closed; /* The head's outcome has ended a case. */
+    bool has_files;  /* `kept` was read without an error, and still matches the files on disk. */
+    bool may_save;   /* portal.json was read or is missing, so `memory` may overwrite it. */
+    bool has_closed; /* This check has closed an alarm by the head teacher's options->outcome. */
 
     struct arena reply;                /* Holds the reply of the last call. */
     enum grpc_code code;               /* The result of the last call. */
@@ -29,10 +29,10 @@ struct school_check {
     bool is_fresh[CONTACTS_NODES_MAX]; /* The nodes that have all that is committed. */
     unsigned place;                    /* The node that is being compared. */
     struct checkpoint served;          /* The newest checkpoint signed by a fresh node. */
-    json_t *served_note;               /* NULL: no fresh node has signed one. */
-    struct error failure;              /* The first failure. */
-    struct error refusal;              /* Why a node that answers gives no proof. */
-    bool has_no_key;                   /* A node has said that it signs no checkpoints. */
+    json_t *served_note;  /* The signed text of `served`. NULL: no up-to-date node signed one. */
+    struct error failure; /* The first failure. */
+    struct error refusal; /* Why a node that answers gives no proof. */
+    bool has_no_key;      /* A node has said that it signs no checkpoints. */
 };
 
 /* Asks one node. The reply lives until the next call. NULL: the call failed. */
@@ -63,7 +63,7 @@ static inline void school_check_set(json_t *object, const char *name, json_int_t
 bool statements_list_witnesses(struct school_check *check, unsigned place);
 /* Reads the cosignatures and alarms that a node has. Anybody may have written them. */
 void statements_take(struct school_check *check, const Zhurnal__V1__GetProofResponse *reply);
-/* Asks for the proof of each witness's newest cosignature, and ends the cases that are over. */
+/* Checks each witness's newest cosignature against the nodes, and ends alarms that are over. */
 void statements_check(struct school_check *check);
 /* Returns the alarm as an element of the report's `cases`. NULL: out of memory. */
 json_t *statements_case(const char *source, const struct witness_alarm *alarm);

@@ -34,7 +34,7 @@ static json_t *find_witness(const struct school_check *check, const char *key)
     return NULL;
 }
 
-/* The first title is kept beside a later one, so no witness can be hidden under a new name. */
+/* Adds or updates a witness. Its first title is kept too, so that renaming cannot hide it. */
 static void note_witness(struct school_check *check, const Zhurnal__V1__RecordedWitness *recorded)
 {
     json_t *witness = find_witness(check, recorded->key);
@@ -95,9 +95,9 @@ static bool is_same_case(const json_t *a, const json_t *b)
         school_check_number(a, "signedFrom") == school_check_number(b, "signedFrom");
 }
 
-/* Takes ownership of `found`, and returns the case as it is kept, or NULL if it is not kept.
- * `since` tells apart the cases of one witness. A witness whose key was stolen must not fill the
- * disk, but its first open case is always kept. */
+/* Stores the alarm `found`, and owns it. Returns the stored one, or NULL if it is not stored.
+ * `since` tells apart the alarms of one witness. Their number is limited, so that a stolen key
+ * cannot fill the disk, but an alarm is always stored if the witness has no open one. */
 static json_t *keep_case(
     struct school_check *check, const json_t *witness, json_t *found, int64_t since)
 {
@@ -205,8 +205,8 @@ void statements_take(struct school_check *check, const Zhurnal__V1__GetProofResp
 
 /* ---- checking ---- */
 
-/* Gets the fresh nodes' most serious result for a cosigned checkpoint. False: none has answered.
- * Without the leaves, a difference across a recovery can only be called lost. */
+/* Compares a cosigned checkpoint with each up-to-date node, and gives the worst result. False: none
+ * answered. No leaves are compared, so a difference in another epoch counts as WITNESS_LOST. */
 static bool prove(
     struct school_check *check, const struct checkpoint *cosigned, enum witness_word *gravest)
 {
@@ -229,8 +229,8 @@ static bool prove(
     return is_answered;
 }
 
-/* A forger may show a witness an old tree for ever, which it then cosigns each hour. So the
- * cosignature confirms no later time than that at which the portal saw the next entry. */
+/* Notes up to when the witness confirms the history. A forger may keep showing it an old tree to
+ * cosign, so that time is at most when the portal saw the next entry. */
 static void count_cosignature(const struct school_check *check, json_t *witness, uint64_t size)
 {
     int64_t time = school_check_number(witness, "signedAt");
@@ -271,8 +271,8 @@ static void check_witness(struct school_check *check, json_t *witness)
     }
 }
 
-/* A witness ends its own alarm, by the cosignature that follows `witness --accept`. The head ends
- * what the portal has found, and the alarms of a witness that checks the school no more. */
+/* Ends an alarm if it is over. A witness ends its own by a later cosignature (`witness --accept`).
+ * The head teacher ends the portal's alarms, and those of a witness that was removed. */
 static void check_case(struct school_check *check, json_t *one)
 {
     const json_t *witness = find_witness(check, school_check_text(one, "key"));
