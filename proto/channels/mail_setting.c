@@ -208,7 +208,6 @@ static void derive(
     (void)crypto_kdf_derive_from_key(key, KEYS_KEY_SIZE, subkey, "zhsettin", district);
 }
 
-/* Encrypts the text into `sealed`, and wipes the text. */
 static void seal(char *text, size_t size, const uint8_t district[KEYS_KEY_SIZE], enum subkey subkey,
     uint8_t *sealed)
 {
@@ -292,7 +291,7 @@ int mail_setting_parse_admin(
     return STATUS_OK;
 }
 
-/* A zero byte separates the addresses, so that a portal of 0.4.0 reads only the first. */
+/* NUL separates the addresses, so a portal of release 0.4.0, which expects one, gets the first. */
 int mail_setting_seal_admin(const char *list, const uint8_t district[KEYS_KEY_SIZE],
     uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE], struct error *err)
 {

@@ -51,7 +51,7 @@ int mail_setting_open(struct mail_setting *mail, const uint8_t district[KEYS_KEY
  * a message. */
 int mail_setting_parse_admin(
     char addresses[MAIL_SETTING_VALUE_SIZE], const char *list, struct error *err);
-/* These two fail as mail_setting_seal() and mail_setting_open() do. */
+/* Encrypt and decrypt the alert addresses. They fail as mail_setting_seal() and _open() do. */
 int mail_setting_seal_admin(const char *list, const uint8_t district[KEYS_KEY_SIZE],
     uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE], struct error *err);
 int mail_setting_open_admin(char addresses[MAIL_SETTING_VALUE_SIZE],

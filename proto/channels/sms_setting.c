@@ -67,7 +67,7 @@ static size_t find_word(const char *text, size_t size, const char *const *words,
     return i;
 }
 
-/* Returns the size of the JSON escape here, or 0 if it is broken: a value must not complete it. */
+/* Returns the size of this JSON escape, or 0 if it is broken: an inserted value could finish it. */
 static size_t measure_escape(const char *at)
 {
     enum { HEX_DIGITS = 4 };

@@ -11,18 +11,18 @@
 
 enum {
     TAG_MAX = 2, /* The maximum size of a tag in the plain form, in bytes. */
-    /* protobuf-c notes the position of each member of a message: the first 16 on its stack, then 32
-     * in allocated memory, then 64, and so on. */
+    /* protobuf-c keeps a record ("note") for each field that it finds: the first 16 on its stack,
+     * then 32 in allocated memory, then 64, and so on. These constants mirror its memory use. */
     NOTES_FIRST = 16,
     NOTE_SIZE = 32,
     LOW_NUMBERS = 64,
-    FIELDS_MAX = 128, /* For a message with more fields, protobuf-c allocates a bitmap. */
+    FIELDS_MAX = 128, /* Messages with more fields go to protobuf-c, which allocates a bitmap. */
 };
 
 struct decoder {
     struct arena *arena;
     unsigned messages, depth;
-    bool is_frozen; /* Each descriptor is a part of a struct frozen_type. */
+    bool is_frozen; /* Each descriptor is inside a struct frozen_type, which gives its size. */
 };
 
 static ProtobufCMessage *take_message(
@@ -141,7 +141,7 @@ static bool put_numbers(
         count += packed.data[i] < 0x80;
     }
     uint8_t *list = make_list(d, message, field, count);
-    /* protobuf-c allocates one boolean for each byte, so the two counts must be equal. */
+    /* For booleans protobuf-c allocates an item per byte. To match it, each must be one byte. */
     bool ok = list != NULL && (field->type != PROTOBUF_C_TYPE_BOOL || count == packed.size);
     for (size_t i = 0; ok && i < count; i++) {
         ok = take_value(d, field, WIRE_VARINT, &in, list + i * size);
@@ -149,7 +149,7 @@ static bool put_numbers(
     return ok && in.rest.size == 0;
 }
 
-/* Reads the next tag. Returns 0 if there is no tag in plain form. */
+/* Reads the next field tag. Returns 0 unless it is a shortest varint of one or two bytes. */
 WIRE_INLINE uint32_t take_tag(struct wire_reader *in)
 {
     const uint8_t *at = in->rest.data;
@@ -164,7 +164,7 @@ WIRE_INLINE uint32_t take_tag(struct wire_reader *in)
     return (at[0] & 0x7FU) | (uint32_t)at[1] << 7;
 }
 
-/* The extent of a list on the wire, after its first tag. members 0: it is not in plain form. */
+/* A list's number of wire fields, and its bytes after the first tag. members 0: decoding failed. */
 struct extent {
     size_t members, size;
 };
@@ -246,7 +246,7 @@ static bool take_fields(struct decoder *d, const ProtobufCMessageDescriptor *typ
 {
     struct wire_reader in = wire_reader_of(encoded);
     size_t members = 0;
-    /* `seen` has a bit for each low field number. Higher ones must ascend, as encoders write. */
+    /* To detect repeats, `seen` has a bit for each low field number. Higher ones must ascend. */
     uint64_t seen = 0;
     uint32_t highest = 0;
     while (in.rest.size > 0) {

@@ -1,6 +1,6 @@
-/* Decodes messages in their plain form, in one pass: all fields are known, each occurs only once,
- * lists of numbers are packed, and the items of other lists follow each other. All encoders write
- * this form.
+/* Decodes messages in one pass, if they have the "plain" form that all encoders write: all fields
+ * are known, each occurs only once, lists of numbers are packed, and the items of other lists
+ * follow each other.
  *
  * Threads: the arena's. */
 #ifndef PROTO_CODEC_DECODE_H
@@ -19,8 +19,8 @@ struct frozen_type;
 ProtobufCMessage *decode_plain(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena);
 
-/* For frozen.h: decode_plain() with frozen sizes; the bytes that an item of a list counts in the
- * arena; and the bytes that a message counts for its number of members on the wire. */
+/* For frozen.h. The first is decode_plain() with the type's fixed sizes. The others return the
+ * bytes charged to the arena for one item of a list, and for so many fields on the wire. */
 ProtobufCMessage *decode_plain_frozen(
     const struct frozen_type *type, struct bytes encoded, struct arena *arena);
 size_t decode_item_size(ProtobufCType type);

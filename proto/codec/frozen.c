@@ -148,7 +148,7 @@ static size_t count_list(const ProtobufCFieldDescriptor *field, struct bytes enc
 
 static size_t count_message(const struct frozen_type *type, struct bytes encoded);
 
-/* Returns the bytes that a value counts in the arena. field is NULL for an unknown field. */
+/* Returns how many bytes of the arena a value is charged. field is NULL for an unknown field. */
 static size_t count_value(const ProtobufCFieldDescriptor *field, const struct wire_field *wire)
 {
     if (field == NULL) {

@@ -45,8 +45,8 @@ struct frozen_type {
 const struct frozen_type *frozen_make(const ProtobufCMessageDescriptor *type,
     struct frozen_list list, uint32_t level, struct arena *arena);
 
-/* As guard_decode(). Fields that the level does not know stay empty. *is_plain: the message has the
- * form of decode.h. After NULL, arena->status says why; STATUS_OK means invalid bytes. */
+/* Like guard_decode(), but fields unknown to the feature level stay empty. *is_plain: decode.h
+ * could decode it. After NULL, arena->status says why; STATUS_OK means invalid bytes. */
 ProtobufCMessage *frozen_decode(
     const struct frozen_type *type, struct bytes encoded, struct arena *arena, bool *is_plain);
 

@@ -24,7 +24,7 @@ void card_entry_make(struct card_entry *entry, const struct keys_owner *head)
     entry->card = (struct keys_card){.owner = *head, .nonce = entry->issued.nonce};
 }
 
-/* Prints the codes that follow the number `before`. On the sheet they count from 1. */
+/* Prints `count` codes, from number before + 1 on. The sheet numbers them from 1. */
 static void print_codes(const struct keys *keys, const struct keys_card *card, unsigned before,
     unsigned count, FILE *out)
 {

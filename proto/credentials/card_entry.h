@@ -10,7 +10,7 @@
 
 /* The fields point to each other, so the struct must not be moved. */
 struct card_entry {
-    struct draft_builder builder; /* A front end of the school sends builder.request. */
+    struct draft_builder builder; /* builder.request is the Append call for a front end to send. */
     struct keys_card card;
     Zhurnal__V1__CardIssued issued;
 };

@@ -19,7 +19,7 @@ struct new_credential {
 
 /* The fields point to each other, so the struct must not be moved. */
 struct credential_entry {
-    struct draft_builder builder;  /* A front end of the school sends builder.request. */
+    struct draft_builder builder;  /* builder.request is the Append call for a front end to send. */
     char sealed[KEYS_SEALED_SIZE]; /* The encrypted hash, which GetCredential returns. */
 
     Zhurnal__V1__CredentialSet set;

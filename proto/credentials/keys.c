@@ -284,7 +284,7 @@ void keys_browser_key(
     key[base64_encode(bytes_of(mac, sizeof mac), key)] = '\0';
 }
 
-/* Each use of the browser key has an input of a different size, so no result fits another use. */
+/* Each use of keys->browser_key hashes an input of another size, so results cannot be swapped. */
 void keys_device_token(
     const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE])
 {

@@ -27,7 +27,7 @@ enum {
     /* One reserve code for each day of a month. They are numbered after the other codes. */
     KEYS_CARD_RESERVE_CODES = 31,
     KEYS_CARD_CODE_SIZE = 9, /* A code such as "48219930". */
-    KEYS_MARK_SIZE = 60,     /* 16 digits, 32 bytes in base64, and the NUL. */
+    KEYS_MARK_SIZE = 60,     /* A keys_mark() token: 16 digits, 32 bytes in base64, and the NUL. */
 };
 
 struct keys {
@@ -39,7 +39,7 @@ struct keys {
     uint8_t calendar_key[KEYS_KEY_SIZE];
     uint8_t unsubscribe_key[KEYS_KEY_SIZE];
     uint8_t card_key[KEYS_KEY_SIZE];
-    uint8_t push_key[KEYS_KEY_SIZE];   /* Browsers subscribe to its public half (RFC 8292). */
+    uint8_t push_key[KEYS_KEY_SIZE];   /* The VAPID private key for pushes (RFC 8292). */
     char nobodys_hash[KEYS_HASH_SIZE]; /* The hash of a password that nobody knows. */
 };
 
@@ -117,7 +117,7 @@ void keys_card_code(const struct keys *keys, const struct keys_card *card, unsig
 /* Whether `typed` is the card's code with this number. Spaces and hyphens are ignored. */
 bool keys_is_card_code(
     const struct keys *keys, const struct keys_card *card, unsigned number, const char *typed);
-/* Signs a hash that belongs to a card, such as that of the cookie that replaces its codes. */
+/* Signs a hash with the key for printed cards, as for the cookie that spares a device the codes. */
 void keys_card_sign(
     const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE]);
 

@@ -27,7 +27,7 @@ struct witness_alarm {
     uint64_t entry;          /* The school_index of the first entry that differs or is missing. */
     uint64_t differing;      /* How many of the stored entries differ or are missing. */
     uint64_t held;           /* How many entries the witness had stored. */
-    int64_t seen;            /* When the witness first saw that entry. */
+    int64_t seen;            /* When the witness first saw the entry with the number `entry`. */
     int64_t raised;          /* When the witness raised the alarm. */
     struct checkpoint shown; /* The node's checkpoint. It names the cluster and the school. */
 };

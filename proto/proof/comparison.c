@@ -4,7 +4,8 @@
 
 #include <assert.h>
 
-/* Two restores of one backup can begin epochs with the same number, so `kept` must agree too. */
+/* Whether the history has this recovery. Two restores of one backup can get the same epoch, so the
+ * number of kept entries must agree too. */
 static bool knows(const struct proof_history *history, struct proof_recovery recovery)
 {
     for (size_t i = 0; i < history->recovery_count; i++) {

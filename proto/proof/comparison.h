@@ -33,7 +33,7 @@ struct proof_comparison {
     enum witness_word word;
     uint64_t entry;     /* The school_index of the first held entry that differs or is missing. */
     uint64_t differing; /* How many held entries differ or are missing. Both are 0 for "same". */
-    uint64_t limit;     /* See comparison_limit(). */
+    uint64_t limit;     /* How many entries must be equal in both histories: comparison_limit(). */
 };
 
 /* Returns how many entries must be equal in both histories: the least `kept` of the recoveries that

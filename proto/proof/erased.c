@@ -5,7 +5,7 @@
 
 #include <assert.h>
 
-enum { FIELD_SEALED = 3, FIELD_FIRST_HASH = 12 }; /* Fields of Entry. */
+enum { FIELD_SEALED = 3, FIELD_FIRST_HASH = 12 }; /* Protobuf field numbers of the message Entry. */
 
 static const uint8_t trailer_head[] = {FIELD_FIRST_HASH << 3 | WIRE_BYTES, SHA256_SIZE};
 
@@ -46,7 +46,7 @@ bool erased_are_same(struct bytes a, bool a_is_erased, struct bytes b, bool b_is
         find_first_hash(b, b_is_erased, of_b.first_hash) && memcmp(&of_a, &of_b, sizeof of_a) == 0;
 }
 
-/* Counts the covered parts that still have their text. */
+/* Counts the personal texts that the plan selects for erasure, and that are not erased yet. */
 static int count_covered(const struct erased_plan *plan, size_t *count)
 {
     struct wire_reader reader = wire_reader_of(plan->payload);
@@ -64,7 +64,7 @@ static int count_covered(const struct erased_plan *plan, size_t *count)
         }
         *count += form == TREE_PART_CLEAR;
     }
-    /* An appended field 12 would become part of the malformed rest, which the tree hashes. */
+    /* A malformed payload cannot be erased: the appended original hash would change its leaf. */
     return reader.malformed && *count > 0 ? STATUS_MALFORMED : STATUS_OK;
 }
 

@@ -24,7 +24,7 @@ bool erased_are_same(struct bytes a, bool a_is_erased, struct bytes b, bool b_is
 
 struct erased_plan {
     struct bytes payload;
-    bool is_erased; /* The record has the kind "erased" already. */
+    bool is_erased; /* The payload is from a record in which some texts were erased before. */
     /* Returns true if this part is to be erased. Parts count from 1. */
     bool (*covers)(void *context, size_t part);
     void *context;

@@ -388,7 +388,7 @@ int64_t signed_note_cosigned_at(const struct signed_note *note)
 int signed_note_keep(
     const struct signed_note *note, const struct note_keys *keys, struct buffer *out)
 {
-    /* The empty line follows the text in the parsed bytes. */
+    /* Copy the text and one more byte: the empty line that follows it in the parsed note. */
     int status = buffer_append(out, note->text.data, note->text.size + 1);
     for (size_t i = 0; i < keys->count && status == STATUS_OK; i++) {
         struct signature_line line;
@@ -413,7 +413,7 @@ static int add_signature(struct buffer *note, struct bytes text, const char *bef
     int status = message_of(&message, text, signer->key.type, time);
     if (status == STATUS_OK) {
         put_u32_be(raw, signer->key.id);
-        put_u64_be(raw + ID_SIZE, (uint64_t)time); /* A log key's signature overwrites the time. */
+        put_u64_be(raw + ID_SIZE, (uint64_t)time); /* Only a witness's signature keeps the time. */
         crypto_sign_detached(raw + size - crypto_sign_BYTES, NULL, buffer_bytes(&message).data,
             message.size, signer->secret);
         char encoded[BASE64_SIZE(SIGNATURE_MAX) + 1];

@@ -63,7 +63,7 @@ void note_signer_wipe(struct note_signer *signer);
 
 /* ---- notes ---- */
 
-/* Both parts point into the bytes that were parsed. */
+/* A parsed note. Both fields point into the bytes that were parsed. */
 struct signed_note {
     struct bytes text;       /* The text with its last newline, without the empty line. */
     struct bytes signatures; /* The lines of the signatures. */

@@ -6,7 +6,7 @@
 #include <assert.h>
 
 enum {
-    FIELD_SEALED = 3, /* Fields of Entry. */
+    FIELD_SEALED = 3, /* Protobuf field numbers of the message Entry. */
     FIELD_FIRST_HASH = 12,
 
     SEALED_SUBJECT = 1,
@@ -27,10 +27,10 @@ enum {
 struct part {
     uint64_t subject;
     uint8_t basis;
-    struct bytes content; /* The salt and the text. */
+    struct bytes content; /* The personal text, with its salt in front. */
 };
 
-/* Writes the field of a part up to its content, which has `size` bytes. Returns the end. */
+/* Writes a personal text's protobuf field, up to its content of `size` bytes. Returns the end. */
 static uint8_t *put_part_head(uint8_t *out, const struct part *part, uint8_t alg, size_t size)
 {
     uint8_t inner[SCALARS_MAX + WIRE_HEAD_MAX];
@@ -87,7 +87,7 @@ static bool is_part(const struct wire_field *field)
     return field->number == FIELD_SEALED && field->type == WIRE_BYTES;
 }
 
-/* Reads a payload, and gives the pieces of the erased one. */
+/* Produces, piece by piece, a copy of a payload with its personal texts erased. */
 struct eraser {
     struct bytes rest;
     bool (*keeps)(void *context, size_t part);

@@ -22,11 +22,11 @@ enum { TREE_LEAF_DATA_SIZE = 4 + 8 + 1 + 2 * SHA256_SIZE };
 struct tree_entry {
     uint32_t group;
     uint64_t index;
-    struct bytes payload;        /* Any of its parts may be erased already. */
-    const uint8_t *verdict_hash; /* 32 bytes. */
+    struct bytes payload;        /* The encoded entry. Its personal texts may be erased already. */
+    const uint8_t *verdict_hash; /* The 32-byte hash of the entry's verdict. */
 };
 
-/* True if the payload is already bare. Its tree leaf then equals the leaf of the running digest. */
+/* True if erasing would not change the payload. Its tree leaf then equals its leaf in the log. */
 bool tree_leaf_is_bare(struct bytes payload);
 
 enum tree_part {
@@ -38,9 +38,9 @@ enum tree_part {
 /* Returns the form of a part. `field` is the part's whole protobuf field, with tag and length. */
 enum tree_part tree_leaf_part(struct bytes field);
 
-/* Appends the payload to out, without field 12, and with its parts erased. A part is not erased if
- * `keeps` returns true for its number, counted from 1. If `keeps` is NULL, the result is the bare
- * payload. The tree leaf does not change. Returns STATUS_OK or STATUS_NO_MEMORY. */
+/* Appends the payload to out, without field 12 (the original's hash), and with its personal texts
+ * erased, except those for whose number (from 1) `keeps` returns true. If `keeps` is NULL, all are
+ * erased. The tree leaf does not change. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int tree_leaf_erase(struct bytes payload, bool (*keeps)(void *context, size_t part), void *context,
     struct buffer *out);
 
@@ -49,7 +49,7 @@ int tree_leaf_erase(struct bytes payload, bool (*keeps)(void *context, size_t pa
 void tree_leaf_data(const struct tree_entry *entry, uint8_t data[TREE_LEAF_DATA_SIZE]);
 void tree_leaf_of(const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE]);
 
-/* The hash of a payload's first bytes. They are whole fields that the bare payload has too. */
+/* A running hash of a payload's first bytes. They must be whole fields that erasing keeps. */
 struct tree_head {
     struct sha256 sha;
     size_t size;

@@ -80,7 +80,7 @@ static int fetch_after(const struct witness_check *check, const struct witness_c
     return status;
 }
 
-/* Fetches the shown history. Unless it continues the held one, all leaves of both are loaded. */
+/* Fetches the node's history. Unless it continues the stored one, all leaves of both are loaded. */
 static int fetch(const struct witness_check *check, struct witness_school *kept,
     struct witness_copy *shown, struct error *err)
 {
@@ -120,7 +120,7 @@ static int is_reported(const struct witness_check *check, const struct witness_s
         if (status == STATUS_OK) {
             struct proof_history then = witness_copy_history(&earlier);
             uint64_t differs = comparison_of(&then, &now).entry;
-            /* A shorter history may be a lagging node. But `accept` needs its own alarm for it. */
+            /* A shorter history may just lag. It needs its own alarm only to be accepted. */
             *reported = differs == 0 || (differs > shown->checkpoint.size && !check->accept);
             if (differs == 0 && now.leaves.size > then.leaves.size) {
                 status =

@@ -15,7 +15,7 @@ enum { WITNESS_BEHIND_SECONDS = 3600 }; /* After this time, "behind" raises an a
 struct witness_answer {
     struct bytes checkpoint;
     struct proof_history
-        history; /* Its leaves begin at `leaves_from`, and may end before the last one. */
+        history; /* It has the leaves from `leaves_from` on, but perhaps not all of them. */
 };
 
 struct witness_check {
@@ -23,9 +23,9 @@ struct witness_check {
     uint64_t school;
     const struct note_keys *log_keys;
     const struct note_signer *signer; /* NULL: this witness cosigns nothing. */
-    int64_t now;                      /* Seconds since 1970. */
-    /* A person ends the alarms of earlier checks, and the witness stores the history that it is
-     * shown. If this check finds a new difference, it raises an alarm for that and ends none. */
+    int64_t now;                      /* The current time, in seconds since 1970. */
+    /* Set if a person accepts the node's history: earlier alarms end, and the witness stores that
+     * history. If this check finds a new difference, it raises an alarm for that and ends none. */
     bool accept;
     /* Calls GetProof for the school. leaves_from counts from 1, and may be past the last leaf. */
     int (*ask)(

@@ -117,11 +117,11 @@ static bool is_block_whole(const char *folder, const struct witness_copy *copy, 
     return is_whole;
 }
 
-/* Reads the roots of the blocks, and verifies them by the checkpoint's root. Returns false if they
- * are missing or wrong, or the leaves are damaged. Only reading all leaves shows which it is. */
+/* Reads the newest leaves, and only a subtree root for each block of older ones. False: they are
+ * missing or do not give the checkpoint's root. Only reading all leaves shows what is damaged. */
 static bool read_end(const char *folder, struct witness_copy *copy, uint64_t *turn)
 {
-    /* The last leaf is always read, so that a truncated file is detected at once. */
+    /* Leave the last leaf outside the blocks: reading it detects a truncated file at once. */
     size_t count = copy->checkpoint.size > 0 ? (copy->checkpoint.size - 1) / WITNESS_BLOCK : 0;
     struct buffer file = {0};
     (void)witness_file_read(folder, "blocks", sizeof *turn + count * SHA256_SIZE, &file, NULL);
@@ -180,8 +180,8 @@ static int write_blocks(
     return status;
 }
 
-/* Writes the leaves and the recoveries. The folder already has the leaves of the copy's blocks, and
- * `stored` bytes of the other leaves. */
+/* Writes the leaves and the recoveries. The folder already has the leaves for which `copy` holds
+ * only subtree roots, and the first `stored` bytes of copy->leaves. */
 static int write_history(
     const char *folder, const struct witness_copy *copy, size_t stored, struct error *err)
 {
@@ -422,7 +422,7 @@ static int read_school(
     whole = whole || witness_school_alarm(kept) != NULL;
     status = read_copy(kept->path, &kept->held, whole ? NULL : &kept->turn, err);
     if (status == STATUS_NOT_FOUND && witness_school_alarm(kept) != NULL) {
-        /* A crash came while the leaves were replaced. The newest alarm has the old ones. */
+        /* A crash interrupted replacing the leaves. The newest alarm has a copy of the old ones. */
         status = read_case_copy(kept, (unsigned)kept->case_count, "/held", &kept->held, err);
     } else if (status == STATUS_NOT_FOUND) {
         bool had_one = witness_file_exists(kept->path, "checkpoints");

@@ -37,18 +37,18 @@ enum {
 struct witness_copy {
     struct buffer note; /* The signed checkpoint. Empty: there is none. */
     struct checkpoint checkpoint;
-    /* The roots of the first blocks, which replace their leaves. Empty, except after
-     * witness_school_read_end(). */
+    /* One subtree root for each WITNESS_BLOCK older leaves, in place of those leaves. Empty, except
+     * after witness_school_read_end(). */
     struct buffer blocks;
-    struct buffer leaves;     /* The leaves after the blocks. Both give checkpoint.root. */
+    struct buffer leaves;     /* The remaining leaves. With `blocks` they give checkpoint.root. */
     struct buffer recoveries; /* An array of struct proof_recovery. */
 };
 
-/* Returns the history without the leaves of the blocks. It is valid until the copy changes. */
+/* Returns the history with only the leaves in copy->leaves. It is valid until the copy changes. */
 struct proof_history witness_copy_history(const struct witness_copy *copy);
 /* Returns the number of leaves that the roots in `blocks` replace. */
 uint64_t witness_copy_skipped(const struct witness_copy *copy);
-/* True if blocks and leaves give the checkpoint's root. */
+/* True if copy->blocks and copy->leaves together hash to the checkpoint's root. */
 bool witness_copy_fits(const struct witness_copy *copy);
 void witness_copy_free(struct witness_copy *copy);
 
@@ -64,7 +64,7 @@ struct witness_school {
     struct witness_case *cases; /* The oldest comes first. */
     size_t case_count;
     size_t case_room;
-    uint64_t turn; /* Selects the block whose leaves are checked. A new checkpoint advances it. */
+    uint64_t turn; /* Selects which block of old leaves is verified. Each checkpoint advances it. */
 };
 
 /* Lists the schools that have a folder, in ascending order. The caller frees *schools. */
@@ -75,8 +75,8 @@ int witness_dir_schools(const char *dir, uint64_t **schools, size_t *count, stru
  * witness_school_free() whatever it returns. */
 int witness_school_read(
     struct witness_school *kept, const char *dir, uint64_t school, struct error *err);
-/* As witness_school_read(), but the work does not grow with the history. It reads the newest
- * leaves, and checks one older block, each time the next. During an alarm it reads all leaves. */
+/* Like witness_school_read(), but it reads only the newest leaves, and verifies one block of older
+ * ones in rotation. So the work does not grow. During an alarm it reads all leaves. */
 int witness_school_read_end(
     struct witness_school *kept, const char *dir, uint64_t school, struct error *err);
 /* Reads the leaves that witness_school_read_end() has left out. After a failure `kept` is as
@@ -89,8 +89,8 @@ const struct witness_case *witness_school_alarm(const struct witness_school *kep
 
 /* ---- for witness_check.c ---- */
 
-/* Stores `copy` as the held history, and leaves `copy` empty. With a signer, it cosigns the
- * checkpoint after the leaves are on the disk. It replaces held leaves only while an alarm is
+/* Stores `copy` as the witness's history, and leaves `copy` empty. With a signer, it cosigns the
+ * checkpoint after the leaves are on the disk. Stored leaves are overwritten only while an alarm is
  * open. */
 int witness_school_hold(struct witness_school *kept, struct witness_copy *copy,
     const struct note_signer *signer, int64_t now, struct error *err);
@@ -103,7 +103,7 @@ int witness_school_open_case(struct witness_school *kept, const struct witness_a
 /* Reads the history that was shown in alarm `number`. Always call witness_copy_free() after it. */
 int witness_school_read_shown(const struct witness_school *kept, unsigned number,
     struct witness_copy *shown, struct error *err);
-/* Replaces that shown history by a longer one. `stored` is the size of the old leaves, in bytes. */
+/* Extends the history saved with alarm `number` to `shown`. `stored`: the old leaves' bytes. */
 int witness_school_extend_shown(const struct witness_school *kept, unsigned number,
     const struct witness_copy *shown, size_t stored, struct error *err);
 /* Ends all open alarms. */

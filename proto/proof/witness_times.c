@@ -35,7 +35,7 @@ static bool find_seen(
         is_cut = rest.data[0] != '\n';
     }
     *first = 0;
-    /* After an accepted alarm the size may fall. This entry number then means another entry. */
+    /* The size may fall after an accepted alarm. The number then names a new entry: search anew. */
     while (proof_take_number(&rest, ' ', &time) && proof_take_number(&rest, '\n', &size)) {
         if (size < entry || *first == 0) {
             *first = size < entry ? 0 : time;
@@ -99,7 +99,7 @@ static int read_lines(
     int status = witness_file_read(kept->path, is_confirmed ? CURRENT : SEEN, FILE_MAX, &text, err);
     int64_t previous = -1;
     for (struct bytes rest = buffer_bytes(&text); status == STATUS_OK && take_line(&rest, &line);) {
-        /* Drop the first of two lines with the same time: it only has the size after an alarm. */
+        /* Of two lines with one time, drop the first: it only marks where a change began. */
         times->size -= line.time == previous ? sizeof line : 0;
         previous = line.time;
         if (buffer_append(times, &line, sizeof line) != STATUS_OK) {

@@ -125,7 +125,7 @@ bool fold_begins(const char *name, const char *typed)
 {
     char whole[FOLD_SIZE];
     char part[FOLD_SIZE];
-    /* Loose folding matches all that strict folding does, but it turns a lone Ӏ into no text. */
+    /* Compare loosely, unless that leaves nothing of the typed text, as for a lone letter Ӏ. */
     bool is_loose = fold(typed, true, part)[0] != '\0';
     if (!is_loose) {
         (void)fold(typed, false, part);

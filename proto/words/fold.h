@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* A longer result is cut between two characters. */
+/* The size of a normalised name. A longer result is cut between two characters. */
 enum { FOLD_SIZE = 512 };
 
 /* Folds a name into `out`, and returns `out`. Equal results mean the same name. It ignores case,
