@@ -11,7 +11,7 @@ enum {
     SENTENCE_SIZE = 1536,
     DETAILS_MAX = 6 << 10,
     ANSWER_AGAIN_MS = 1000,
-    VITAL_SHARE = 4, /* Vital calls may use a quarter more than the caller's share. */
+    VITAL_SHARE = 4, /* Calls with rpc_method.vital may use 1/4 more memory than others. */
 };
 
 #define NV(NAME, VALUE, SIZE)                \

@@ -39,11 +39,10 @@ struct rpc_method {
 
     size_t request_max; /* Maximum size of one message in bytes; 0: the server's limit. */
 
-    /* The time limit of a call that has no deadline, or a later one. 0: no limit. */
+    /* The longest time that a call may take, even if the client allows more. 0: no limit. */
     unsigned time_max_ms;
 
-    /* The method is answered even if other calls have used up the memory. Only for small messages.
-     */
+    /* The method is answered even if other calls have used up the memory. For small messages. */
     bool vital;
 
     /* NULL: messages are passed on as received, neither checked nor decoded. */
@@ -83,8 +82,7 @@ void rpc_call_ref(struct rpc_call *call);
 void rpc_call_unref(struct rpc_call *call);
 
 /* False when the call is finished or cancelled, its deadline has passed, or its connection is lost.
- * Any thread that works for the call may ask, while there is a reference. Then it can stop early.
- */
+ * Any thread with a reference to the call may ask, so that it can stop its work early. */
 bool rpc_call_is_open(const struct rpc_call *call);
 
 /* The status of an ended call: the one passed to rpc_call_finish(), GRPC_DEADLINE_EXCEEDED, or
@@ -115,7 +113,7 @@ void rpc_call_state_age(struct rpc_call *call, uint64_t (*age_ms)(const struct r
  * been accepted. Does nothing if they were sent or the call has ended. */
 void rpc_call_take_up(struct rpc_call *call);
 
-/* Makes the server call on_answer for the next message, even if it has just done so for another. */
+/* Makes the server run its hook on_answer for the next message, even if the hook has just run. */
 void rpc_call_tell_of_next(struct rpc_call *call);
 
 /* Queues a copy of one message. Returns STATUS_OK if it is queued, even if rpc_call_writable() is
@@ -124,7 +122,6 @@ void rpc_call_tell_of_next(struct rpc_call *call);
  * UNAVAILABLE and STATUS_NO_MEMORY if memory or the caller's share of it is used up. UNAVAILABLE,
  * because the request may have been carried out. */
 int rpc_call_send(struct rpc_call *call, const ProtobufCMessage *message);
-/* Like rpc_call_send(), for a message that is already encoded. */
 int rpc_call_send_encoded(struct rpc_call *call, struct bytes message);
 
 /* False when the queue has reached its high mark. Wait for on_writable before sending more;

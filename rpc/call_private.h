@@ -36,7 +36,7 @@ struct rpc_server {
     struct http2_handshakes handshakes;
     LIST_HEAD(, server_connection) connections;
     size_t connection_count;
-    size_t places[PLACES]; /* How many connections count towards each limit. */
+    size_t places[PLACES]; /* The number of connections for each enum caller_place. */
     struct callers callers;
     struct turns turns;
     size_t call_count;
@@ -65,7 +65,7 @@ struct rpc_call {
     const struct rpc_method *method;
     void *context;
     void *user;
-    const ProtobufCMessage *request; /* Kept for the server's on_answer, like the next field. */
+    const ProtobufCMessage *request; /* The decoded request, kept for the hook on_answer. */
     uint64_t next_answer_ms;         /* In uv_now() time. 0: on_answer was not called yet. */
     uint64_t (*age_ms)(const struct rpc_call *call); /* NULL: the answer states no age. */
     enum call_state state;
@@ -81,15 +81,15 @@ struct rpc_call {
     bool delivering;  /* on_message is running. */
     /* These fields come from the request's headers. */
     bool is_post, is_head, is_grpc, is_gzip, bad_timeout, bad_max_age;
-    uint64_t timeout_ms; /* UINT64_MAX if there is none. */
+    uint64_t timeout_ms; /* From the header grpc-timeout. UINT64_MAX if there is none. */
     uint64_t max_age_ms; /* RPC_AGE_UNKNOWN if there is none. */
     struct framing framing;
-    struct buffer unpacked; /* The last message, if it came packed. */
+    struct buffer unpacked; /* The last message, decompressed, if it came in gzip. */
     size_t unconsumed; /* Bytes received for which the stream's window has not been reopened. */
     struct arena arena;
     TAILQ_ENTRY(rpc_call) due; /* The link in the queue caller->due. */
-    size_t used;               /* Bytes that the handler uses, as it told rpc_call_use(). */
-    size_t counted;            /* Bytes of this call that are counted in server->held. */
+    size_t used;    /* Memory that the handler uses for this call, as told to rpc_call_use(). */
+    size_t counted; /* Bytes of this call that are counted in server->held. */
     char peer[HTTP2_PEER_SIZE];
 };
 

@@ -277,8 +277,7 @@ static void hand_over(struct rpc_call *call, struct bytes encoded)
     call->delivering = false;
 }
 
-/* The request is complete. It must be exactly one message, which stays valid as long as the call.
- */
+/* The request is complete. It must be exactly one message, which lives as long as the call. */
 static void deliver_one(struct rpc_call *call)
 {
     struct bytes message;

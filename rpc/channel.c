@@ -198,7 +198,7 @@ static void start_attempt(struct rpc_channel *channel)
 
 /* ---- the result of an attempt ---- */
 
-/* Returns true if the server is refused. Its connection then ends. */
+/* Closes the connection and returns true, if options.is_refused() rejects the server. */
 static bool turn_away(struct channel_connection *connection)
 {
     struct rpc_channel *channel = connection->channel;
@@ -218,7 +218,7 @@ void rpc_channel_recheck(struct rpc_channel *channel)
     struct channel_connection *connection;
     LIST_FOREACH(connection, &channel->connections, link)
     {
-        /* A connection that is still in its handshake is checked when it is ready. */
+        /* Skip a connection in its handshake: its server is checked when the handshake ends. */
         if (!channel->closing &&
             (connection != channel->current || channel->state == RPC_CHANNEL_READY)) {
             (void)turn_away(connection);
@@ -372,8 +372,7 @@ int rpc_channel_open(struct rpc_channel **channel, uv_loop_t *loop,
     call_deadlines_start(&c->deadlines, loop, on_deadline, c);
     c->handles = 3;
     *channel = c;
-    /* Start the first attempt from the loop, so that no callback runs before this function returns.
-     */
+    /* Start the first attempt from the loop, so that no callback runs inside this function. */
     uv_timer_start(&c->timer, on_timer, 0, 0);
     return STATUS_OK;
 }
@@ -402,7 +401,7 @@ static void on_deadlines_closed(struct call_deadlines *deadlines)
     handle_closed(deadlines->user);
 }
 
-/* When nothing is in progress any more, closes the handles; then the memory is freed. */
+/* Closes a closing channel's handles once nothing is in progress. The channel is then freed. */
 static void part(struct rpc_channel *channel)
 {
     if (channel->parting || channel->is_resolving || !LIST_EMPTY(&channel->connections) ||

@@ -71,8 +71,7 @@ void *rpc_channel_user(const struct rpc_channel *channel);
 /* Whether the last attempt failed because one side refused the other's certificate. Attempts will
  * fail until one of the certificates is replaced. */
 bool rpc_channel_untrusted(const struct rpc_channel *channel);
-/* The time in uv_now() when the last data arrived, including answers to pings; 0 if not connected.
- */
+/* The time in uv_now() when data last arrived, including answers to pings; 0 if not connected. */
 uint64_t rpc_channel_heard_ms(const struct rpc_channel *channel);
 /* The time of a round trip to the server, without queues. 0: it is not measured yet. */
 uint64_t rpc_channel_round_trip_us(const struct rpc_channel *channel);
@@ -109,13 +108,13 @@ struct rpc_stream_options {
      * request is one of the API, and names the path and the response itself. */
     const char *path;
     const ProtobufCMessageDescriptor *response; /* NULL: messages are not decoded. */
-    bool stays_encoded;  /* Messages are not decoded, although the request names the response. */
+    bool stays_encoded;  /* Do not decode replies, even if their type is known from the request. */
     uint64_t timeout_ms; /* 0 means no deadline. */
     /* true: the call waits for a connection until its deadline. false: the call ends with
      * UNAVAILABLE at once if an attempt to connect fails, or if the channel is in the pause after a
      * failure. */
     bool wait_for_ready;
-    /* The header zhurnal-max-age-ms, of at most 15 digits. */
+    /* The oldest data that the client accepts: header zhurnal-max-age-ms, at most 15 digits. */
     bool has_max_age;
     uint64_t max_age_ms;
     /* Optional. The server has accepted the call: it has sent response headers without a status. */
@@ -175,7 +174,7 @@ struct rpc_answer {
     enum grpc_code code;
     char sentence[RPC_SENTENCE_MAX];
     bool not_sent;
-    struct bytes details; /* As in struct rpc_result. */
+    struct bytes details; /* An encoded google.rpc.Status, or empty. */
     /* The reply as received; only if code is GRPC_OK. */
     struct bytes encoded;
     /* The decoded reply; NULL if response was NULL. */

@@ -35,7 +35,7 @@ struct rpc_channel {
     unsigned failures;
     unsigned refusals; /* Connections in a row that were ready, and then refused or soon closed. */
     uint64_t ready_ms; /* When the last connection became ready, by uv_now(). */
-    struct channel_connection *current; /* NULL: none. */
+    struct channel_connection *current; /* The connection for new calls, or NULL. */
     LIST_HEAD(, channel_connection) connections;
     TAILQ_HEAD(, rpc_stream) waiting; /* Streams that wait for a connection. */
     unsigned waiting_count;

@@ -27,7 +27,7 @@ enum {
 
 enum kind { IN_FILE, IN_MESSAGE, IN_ENUM, IN_SERVICE, IN_LEAF };
 
-/* What each kind declares, and in which of its fields. */
+/* A descriptor of the kind `outer` declares things of the kind `inner` in its field `field`. */
 static const struct {
     enum kind outer;
     uint32_t field;
@@ -109,7 +109,7 @@ static bool declares(struct bytes scope, enum kind kind, struct bytes symbol)
         }
         struct bytes name = field_of(field.bytes, NAME);
         struct bytes rest = symbol;
-        /* The values of an enum are named as its siblings, and by some tools as its children. */
+        /* An enum's value is named "pkg.VALUE", but by some tools "pkg.Enum.VALUE". Accept both. */
         bool may_be_inside = enter(&rest, name) || inner == IN_ENUM;
         if (bytes_equal(name, symbol) || (may_be_inside && declares(field.bytes, inner, rest))) {
             return true;

@@ -1,5 +1,5 @@
-/* zhurnal.v1.EpochChanged in the details of a status: the reader of a feed has named another epoch
- * than the cluster's. Any thread. */
+/* The error detail zhurnal.v1.EpochChanged: a client that follows the log has asked for another
+ * epoch than the cluster's, as after a restore. Any thread. */
 #ifndef RPC_EPOCH_CHANGED_H
 #define RPC_EPOCH_CHANGED_H
 

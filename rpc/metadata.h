@@ -19,13 +19,13 @@ enum {
 /* Reads grpc-timeout, for example "100m". Rounds up to milliseconds and limits the result to
  * METADATA_TIMEOUT_MAX_MS. Returns false if text is invalid. */
 bool metadata_timeout_decode(struct bytes text, uint64_t *ms);
-/* ms is between 1 and METADATA_TIMEOUT_MAX_MS. Returns the length. */
+/* Writes grpc-timeout, and returns its length. ms is between 1 and METADATA_TIMEOUT_MAX_MS. */
 size_t metadata_timeout_encode(uint64_t ms, char out[METADATA_TIMEOUT_SIZE]);
 
 /* Reads the value of METADATA_MAX_AGE or METADATA_AGE: 1 to METADATA_AGE_DIGITS decimal digits.
  * Returns false if text is anything else. */
 bool metadata_age_decode(struct bytes text, uint64_t *ms);
-/* An age with more digits, such as UINT64_MAX, becomes "unknown". Returns the length. */
+/* Writes an age and returns its length. With over METADATA_AGE_DIGITS digits, it is "unknown". */
 size_t metadata_age_encode(uint64_t ms, char out[METADATA_AGE_SIZE]);
 
 /* Encodes grpc-message: everything except printable ASCII becomes %XX. Stops when out is full,

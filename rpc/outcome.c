@@ -22,13 +22,13 @@ bool outcome_is_left_open(enum grpc_code code)
     return grpc_code_is_of_node(code) || code == GRPC_CANCELLED || code == GRPC_UNKNOWN;
 }
 
-/* Only the sentence of RULE_FILES_FULL names this key. */
+/* Of all error messages, only that of RULE_FILES_FULL mentions the key quota_mib. */
 bool outcome_names_quota(const char *sentence)
 {
     return strstr(sentence, "quota_mib") != NULL;
 }
 
-/* Only the sentence of RULE_TOO_MANY_FILES_TODAY has these words. */
+/* Of all error messages, only that of RULE_TOO_MANY_FILES_TODAY says "daily limit". */
 bool outcome_names_daily_limit(const char *sentence)
 {
     return strstr(sentence, "daily limit") != NULL;

@@ -1,6 +1,6 @@
 /* Tracks the outcome of one call over several attempts. After some errors it is unknown whether a
- * write was recorded. It stays unknown until OK or a verdict comes, because any other error
- * describes only its own attempt. Any thread. */
+ * write was recorded. It stays unknown until OK or the journal's verdict on the entry comes,
+ * because any other error describes only its own attempt. Any thread. */
 #ifndef RPC_OUTCOME_H
 #define RPC_OUTCOME_H
 
@@ -9,8 +9,8 @@
 struct outcome {
     bool is_write, is_upload;
     bool is_unknown;
-    /* A node has refused the upload, and no other has settled it. Its disk may be the only full
-     * one, so ask the next. The call keeps this refusal if the others cannot be reached. */
+    /* A node has refused the upload, perhaps only because its own disk is full, so ask the next
+     * node. If no other node can be reached, the call ends with this refusal. */
     bool needs_other_node;
     char sentence[RPC_SENTENCE_MAX]; /* The message if is_unknown or needs_other_node is set. */
 };

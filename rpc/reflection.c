@@ -60,7 +60,7 @@ static void send_file(struct rpc_call *call, Response response, unsigned file)
     (void)rpc_call_send(call, &response.base);
 }
 
-/* The contract has proto3 alone, so no type has extensions. */
+/* Answers with an empty list: our .proto files are all proto3, so no type has extensions. */
 static void send_no_extensions(struct rpc_call *call, Response response, char *type)
 {
     Grpc__Reflection__V1__ExtensionNumberResponse none =

@@ -13,7 +13,7 @@ enum {
     HANDSHAKE_TIMEOUT_MS = 10000,
     RECEIVE_MS = 60000,
     UNREAD_MS = 30000,
-    HANDSHAKES_SHARE = 8, /* An eighth of the connections. */
+    HANDSHAKES_SHARE = 8, /* 1/8 of the connections are reserved for TLS handshakes. */
     REPORT_PAUSE_MS = 60000,
 };
 
@@ -88,7 +88,7 @@ static void leave(struct server_connection *connection, const char *why)
     http2_connection_close(connection->http2, why);
 }
 
-/* An eighth of the connections, and one more, is reserved for handshakes: these may be nodes. */
+/* Clients leave 1/8 of the connections, and one more, for handshakes, so that nodes can connect. */
 static size_t clients_max(const struct rpc_server *server)
 {
     size_t most = server->options.connections_max;
@@ -125,7 +125,7 @@ static bool is_refused(const struct server_connection *connection)
         options->is_refused(options->context, identity);
 }
 
-/* Returns NULL, or why the connection must end. */
+/* Counts a new connection against its limit. Returns NULL, or why the connection must end. */
 static const char *take_place(struct server_connection *connection)
 {
     struct rpc_server *server = connection->server;
@@ -237,9 +237,9 @@ static const struct http2_events events = {
     .on_ended = on_ended,
 };
 
-/* All places are taken. Close the connection that has been in its handshake for the longest time,
- * which may be the new one. So silent strangers cannot keep out a client that is faster than all of
- * them. */
+/* The server has too many connections. Close the one that has been in its handshake longest, which
+ * may be the new one. So peers that connect and send nothing cannot keep out a client whose
+ * handshake is faster. */
 static void make_room(struct rpc_server *server)
 {
     struct server_connection *slowest = NULL;

@@ -29,9 +29,9 @@ struct tls_context;
 enum {
     RPC_REQUEST_MAX = 2 << 20,
     RPC_REPLY_MAX = (4 << 20) - 1, /* Clients accept less than 4 MiB by default. */
-    RPC_HELD_MAX = 256 << 20,      /* Room for a hundred of the largest requests. */
+    RPC_HELD_MAX = 256 << 20,      /* Memory for all calls: a hundred of the largest requests. */
     RPC_CONNECTIONS_MAX = 1024,
-    RPC_NODES_MAX = 64, /* Two for each of fifteen peers, and as many that are being replaced. */
+    RPC_NODES_MAX = 64, /* Connections of nodes: 2 for each of 15 peers and their replacements. */
     RPC_OPERATORS_MAX = 16, /* Connections of operators beside those of clients. */
     RPC_STREAMS_MAX = 128,
     RPC_METHODS_MAX = 128,
@@ -64,12 +64,12 @@ struct rpc_server_options {
         void *context, const char *peer, const struct identity *identity, const char *why);
     /* Optional, for counting. A call of this method has ended. */
     void (*on_call)(void *context, const char *path, enum grpc_code code);
-    /* Optional. The call is about to give its first message, with the code GRPC_OK, or to end with
-     * this code without one. A call that goes on sending is named again, at most once a second.
+    /* Optional. Called just before a call sends its first message (code is GRPC_OK), or ends with
+     * `code` without one. While the call goes on sending, it is called again at most once a second.
      * request is NULL unless the call takes one request, and that was decoded. */
     void (*on_answer)(
         void *context, struct rpc_call *call, const ProtobufCMessage *request, enum grpc_code code);
-    /* Optional. Says whether this node is a member of the cluster. NULL: every node is. */
+    /* Optional. Says whether `node` is a member of the cluster. NULL: every node is. */
     bool (*is_member)(void *context, uint64_t node);
     /* Optional. Says whether the caller is refused, although its certificate is valid. */
     bool (*is_refused)(void *context, const struct identity *identity);
@@ -125,8 +125,7 @@ typedef void (*rpc_server_stopped_cb)(void *arg);
 void rpc_server_stop(
     struct rpc_server *server, unsigned grace_ms, rpc_server_stopped_cb stopped, void *arg);
 
-/* Call it after stopped was called. Handlers may still have references to calls. NULL is allowed.
- */
+/* Call it after stopped was called. Handlers may still refer to calls. NULL is allowed. */
 void rpc_server_destroy(struct rpc_server *server);
 
 #endif

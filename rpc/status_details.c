@@ -118,9 +118,9 @@ int status_details_add_reason(
 
 /* ---- decoding ---- */
 
-/* guard_decode() would refuse a sentence that was cut inside a letter, and the verdict would be
- * lost with it. No message here contains itself, and the arena has a limit, so protobuf-c is safe.
- */
+/* Does not use guard_decode(), which refuses a text that was cut inside a UTF-8 character, and
+ * would so lose the verdict too. Plain protobuf-c is safe here: no message contains itself, and the
+ * arena has a limit. */
 static const void *unpack(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena)
 {

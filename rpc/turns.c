@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-/* uv_now() stays the same while the loop calls back for what has come in. */
+/* Whether this turn of the loop has used up TURNS_MS. A change of uv_now() shows a new turn. */
 static bool is_over(struct turns *turns)
 {
     uint64_t loop_ms = uv_now(turns->idle.loop);

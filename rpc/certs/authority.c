@@ -433,7 +433,7 @@ static int check_issued(struct bytes pem, const struct identity *identity, struc
 struct contents {
     struct identity identity;
     struct certificate_names names;
-    struct certificate_draft draft; /* This includes the dates. */
+    struct certificate_draft draft; /* The other fields, including the validity dates. */
 };
 
 static int set_contents(struct contents *contents, const struct authority *authority,

@@ -39,7 +39,7 @@ bool certificate_host(struct bytes der, unsigned position, char *host, size_t si
  * more hosts only by authority_certify_host(), which keeps the earlier ones. */
 bool certificate_can_replace(const struct certificate *a, const struct certificate *b);
 
-/* Whether a validity period is so long that only pairing and `cert renew` issue it. */
+/* Whether a validity is so long that only pairing a machine or `cert renew` can have given it. */
 bool certificate_life_is_long(int64_t life_s);
 
 /* How long before its end a certificate should be renewed, in seconds: a fifth of its life, but at

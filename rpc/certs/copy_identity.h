@@ -12,7 +12,7 @@
 
 #define COPY_PREFIX "backup-copy."
 
-enum { COPY_TEXT_SIZE = 400 }; /* The size of a text in a copy's report, with the NUL. */
+enum { COPY_TEXT_SIZE = 400 }; /* Limits a text that a backup copy reports, with the NUL. */
 
 /* Returns the administrator's name for the copy, or NULL if the certificate is not a copy's. */
 static inline const char *copy_name_of(enum identity_kind kind, const char *name)

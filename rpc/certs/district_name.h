@@ -7,7 +7,7 @@
 
 #define DISTRICT_NAME "district"
 
-/* A revoked name can never be used again, so the next name is district-2. */
+/* Whether name is "district" or "district-N". A number is added when a name has been revoked. */
 static inline bool district_is_own_name(const char *name)
 {
     const size_t size = strlen(DISTRICT_NAME);

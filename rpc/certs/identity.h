@@ -38,7 +38,7 @@ enum {
     IDENTITY_HOST_SIZE = HEX_ID_SIZE + sizeof ".zhurnal" - 1,
     IDENTITY_URI_SIZE = 10 + 2 * UUID_SIZE + 1 + 8 + 1 + IDENTITY_NAME_SIZE,
     IDENTITY_LIST_SIZE = 512,     /* The words of one limit, including the NUL. */
-    IDENTITY_DER_MAX = 16 * 1024, /* The size of one TLS record. */
+    IDENTITY_DER_MAX = 16 * 1024, /* The largest certificate in DER: one TLS record. */
 };
 
 #define IDENTITY_SCHOOL_MAX ((UINT64_C(1) << 53) - 1)
@@ -88,7 +88,7 @@ int identity_check_node(const struct identity *identity, uint64_t node, struct e
 bool identity_serves(const struct identity *identity, uint64_t school);
 /* True if the certificate names that school, whatever its kind is. */
 bool identity_names_school(const struct identity *identity, uint64_t school);
-/* True for an auditor of some schools, who learns nothing of the others, nor of school 0. */
+/* True for an auditor who may read only the schools in the certificate, and not even school 0. */
 bool identity_audits_some(const struct identity *identity);
 bool identity_kind_has_schools(enum identity_kind kind);
 
@@ -109,10 +109,8 @@ const char *identity_kind_text(enum identity_kind kind);
 /* Returns false for an unknown word. */
 bool identity_kind_parse(const char *text, enum identity_kind *kind);
 
-/* True for a valid <name>. */
 bool identity_name_is_valid(const char *name);
 
-/* Writes the identity's URI to out and returns out. */
 char *identity_uri(const struct identity *identity, char out[IDENTITY_URI_SIZE]);
 /* Writes "<id>.zhurnal", the DNS name that peers check, to out and returns out. */
 char *identity_host(uint64_t node, char out[IDENTITY_HOST_SIZE]);

@@ -13,7 +13,7 @@
 #define LOG_KEY_FILE        "log.key"
 #define LOG_KEY_PUBLIC_FILE "log.pub"
 
-/* Erase it with log_key_wipe(). */
+/* The private key that signs checkpoints, and all public keys. Erase it with log_key_wipe(). */
 struct log_keys {
     struct note_signer signer;
     struct note_keys keys; /* The signer's public key is among these. */
@@ -32,7 +32,7 @@ int log_key_parse(struct bytes private_text, struct bytes public_text,
 
 /* Makes a new key, and saves it in dir. The lines that dir/log.pub has stay before the new one. */
 int log_key_create(const char *dir, const uint8_t cluster[UUID_SIZE], struct error *err);
-/* Removes both files, and what an interrupted write has left of them. */
+/* Removes log.key and log.pub, and what an interrupted write has left of them. */
 void log_key_remove(const char *dir);
 
 /* Both functions replace their files atomically, and flush them. log.pub is written first, so that

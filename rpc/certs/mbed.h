@@ -12,7 +12,7 @@
 
 #define MBED_IS_3 (MBEDTLS_VERSION_NUMBER >= 0x03000000)
 
-/* Version 3 hides some fields without offering a function instead. */
+/* mbedTLS 3 has fields that only this macro can reach. mbedTLS 2 lacks the macro. */
 #ifndef MBEDTLS_PRIVATE
 #define MBEDTLS_PRIVATE(member) member
 #endif

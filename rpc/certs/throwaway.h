@@ -9,7 +9,7 @@
 
 #include "rpc/certs/key_pair.h"
 
-/* PEM texts. */
+/* The certificate of the temporary CA, and the certificate that it has signed, both in PEM. */
 struct throwaway {
     struct buffer authority, certificate;
 };

@@ -87,7 +87,7 @@ void http2_end(struct http2_connection *c, const char *why)
 
 static void on_shutdown(uv_shutdown_t *request, int status)
 {
-    /* The connection ends when the peer closes its side, or by the timer. */
+    /* Nothing to do: the connection ends when the peer closes its side, or by the timer. */
     (void)request;
     (void)status;
 }

@@ -34,16 +34,16 @@ struct identity;
 struct tls_context;
 
 enum {
-    HTTP2_QUEUE_HIGH = 128 << 10, /* A stream is not writable when its queue reaches this size, */
-    HTTP2_QUEUE_LOW = 64 << 10,   /* and writable again below this size. */
+    HTTP2_QUEUE_HIGH = 128 << 10, /* A stream is not writable when its queue reaches this size. */
+    HTTP2_QUEUE_LOW = 64 << 10,   /* It is writable again when the queue is below this size. */
     HTTP2_HEADERS_MAX = 16 << 10, /* All headers of one stream. */
     /* A server reads headers up to this size, so that it can say what is wrong. */
     HTTP2_HEADERS_READ_MAX = 4 * HTTP2_HEADERS_MAX,
     HTTP2_TRAILERS_MAX = 4,
     HTTP2_PEER_SIZE = 64,
     HTTP2_WHY_SIZE = 256,
-    HTTP2_READING_MS = 10, /* See struct http2_reading. */
-    HTTP2_ROUND_TRIPS = 8, /* This many are measured at first, then one each minute. */
+    HTTP2_READING_MS = 10, /* The time for reading one caller's data in one turn of the loop. */
+    HTTP2_ROUND_TRIPS = 8, /* Round trips that are timed at first. Then one is timed a minute. */
 };
 
 /* The server's answer to a caller with a valid certificate that does not speak gRPC. The text is
@@ -62,8 +62,7 @@ struct http2_events {
     /* Optional. The peer sent GOAWAY: it accepts no new streams on this connection; open ones
      * continue. */
     void (*on_goaway)(struct http2_connection *connection);
-    /* A new stream of a server; its headers follow. Return its user pointer, or NULL to refuse it.
-     */
+    /* A server has a new stream; headers follow. Return its user pointer, or NULL to refuse it. */
     void *(*on_stream)(struct http2_connection *connection, struct http2_stream *stream);
     void (*on_header)(void *user, struct bytes name, struct bytes value);
     /* All headers of the request or the response have arrived. Not called for 1xx responses and
@@ -87,7 +86,7 @@ struct http2_events {
 
 /* The handshakes of a server's connections. Private; zeroed at first. */
 struct http2_handshakes {
-    unsigned running; /* Steps that are running. */
+    unsigned running; /* How many threads are computing a part of a handshake. */
     LIST_HEAD(http2_shaking, http2_connection) waiting;
 };
 
@@ -106,7 +105,7 @@ struct http2_options {
     struct http2_handshakes *handshakes; /* Server only: shared by its connections. */
     uint32_t streams_max;                /* Server only: maximum number of open streams. */
     unsigned keepalive_ms, keepalive_timeout_ms, handshake_timeout_ms; /* None may be 0. */
-    unsigned unread_ms; /* Server only: see on_unread. */
+    unsigned unread_ms; /* Server only: how long a peer may read nothing before on_unread. */
 };
 
 /* ---- Connections ---- */
@@ -123,7 +122,7 @@ const char *http2_connection_peer(const struct http2_connection *connection);
 const struct identity *http2_connection_identity(const struct http2_connection *connection);
 /* The peer's certificate as DER. Empty where there is no identity. */
 struct bytes http2_connection_certificate(const struct http2_connection *connection);
-/* See tls_expired_peer(). Only for on_ended. */
+/* The peer's identity if it was refused only for an expired certificate, or NULL. For on_ended. */
 const struct identity *http2_connection_expired(const struct http2_connection *connection);
 /* Whether the connection ended because one side refused the other's certificate. */
 bool http2_connection_untrusted(const struct http2_connection *connection);
@@ -132,7 +131,7 @@ bool http2_connection_untrusted(const struct http2_connection *connection);
 uint64_t http2_connection_heard_ms(const struct http2_connection *connection);
 /* Returns the shortest of the last HTTP2_ROUND_TRIPS round trips, or 0 if fewer are measured. */
 uint64_t http2_connection_round_trip_us(const struct http2_connection *connection);
-/* See rpc_channel_probe(). */
+/* Returns the signs that the peer's machine is alive, then sends a ping. All 0 if not open. */
 struct rpc_liveness http2_connection_probe(struct http2_connection *connection);
 /* Whether the peer has closed without sending a byte, as a monitor or a load balancer does to see
  * whether the port is open. */
@@ -166,8 +165,7 @@ static inline nghttp2_nv http2_header(const char *name, const char *value)
         .valuelen = strlen(value)};
 }
 
-/* Creates a client's stream. It can be written to before it is opened. Returns NULL without memory.
- */
+/* Creates a client's stream, which can be written to before it is opened. NULL without memory. */
 struct http2_stream *http2_stream_create(void *user);
 /* Only for a stream that was never opened. NULL is allowed. */
 void http2_stream_destroy(struct http2_stream *stream);

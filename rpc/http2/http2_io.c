@@ -10,15 +10,14 @@
 enum {
     READ_SIZE = 64 << 10,
     BATCH_SIZE = 64 << 10,
-    /* Limits for a peer that makes the server answer and does not read: frames (each provoked reset
-     * is one, and takes some 160 bytes) and TLS bytes (each alert). Bodies of streams are limited
-     * elsewhere. No limit of a certificate counts these frames, so there may be few. */
+    /* Limits on the replies that pile up for a peer that provokes them but does not read: frames (a
+     * reset takes some 160 bytes) and TLS bytes (alerts). Bodies of streams are limited elsewhere.
+     * These frames do not count towards a caller's memory limit, so few are allowed. */
     UNREAD_FRAMES_MAX = 2000,
     UNREAD_TLS_MAX = 64 << 10,
 };
 
-/* libuv reads into this buffer and calls on_read() at once, so one buffer serves all connections.
- */
+/* libuv reads into this buffer and calls on_read() at once, so all connections can share it. */
 static _Thread_local uint8_t read_buffer[READ_SIZE];
 
 static void flush(struct http2_connection *c);
@@ -224,7 +223,7 @@ static bool send_all(struct http2_connection *c)
 static void flush(struct http2_connection *c)
 {
     if (c->off_loop) {
-        return; /* http2_fed() continues after the handshake's step. */
+        return; /* The handshake's thread has the connection. http2_fed() goes on after it. */
     }
     bool goes_on = c->doomed || (c->state == HTTP2_OPEN ? send_all(c) : ship(c));
     if (c->doomed) {
@@ -246,7 +245,8 @@ void http2_connection_share(struct http2_connection *c, struct http2_reading *re
     c->reading = reading;
 }
 
-/* One certificate may have hundreds of connections, and send thousands of small frames on each. */
+/* Limits a caller's reading time in one turn of the loop. With one certificate, it could send
+ * thousands of small frames on each of hundreds of connections. */
 static bool may_read(const struct http2_connection *c)
 {
     struct http2_reading *reading = c->reading;
@@ -277,7 +277,7 @@ void http2_fed(struct http2_connection *c, int status, const char *why)
     bool is_shaken = c->state == HTTP2_SHAKING && tls_established(c->tls);
     if (is_shaken && tls_is_http2(c->tls)) {
         http2_established(c);
-    } else if (is_shaken && c->plain.size > 0) { /* Some clients drop an answer that comes early. */
+    } else if (is_shaken && c->plain.size > 0) { /* Not HTTP/2. Some clients drop early answers. */
         turn_away(c);
     }
     if (c->state == HTTP2_OPEN && !c->doomed && c->plain.size > 0) {
@@ -300,7 +300,7 @@ static void feed_tls(struct http2_connection *c, struct bytes ciphertext)
     http2_fed(c, status, err.text);
 }
 
-/* Frames of a client are requests that its own program has made, so they are not limited here. */
+/* Whether too much output waits for the peer. A client's frames are its own requests: no limit. */
 static bool is_unread(const struct http2_connection *c)
 {
     size_t frames = c->options.server ? nghttp2_session_get_outbound_queue_size(c->session) : 0;

@@ -33,7 +33,7 @@ struct http2_stream {
     bool full;          /* The queue has reached its high mark, and not yet its low mark again. */
     bool drained;       /* The stream is in connection->drained. */
     bool headers_done;  /* The peer's headers have ended. */
-    bool headers_cut;   /* Some of the peer's headers were dropped. */
+    bool headers_cut;   /* Some of the peer's headers were dropped, because of the size limit. */
     bool informational; /* Client only: the last headers were a 1xx response. */
     bool remote_end;
     bool sent;
@@ -51,17 +51,17 @@ struct http2_connection {
     int handles; /* Handles that are not closed yet. The last one frees the memory. */
 
     struct http2_options options;
-    struct http2_reading *reading; /* NULL if the reading time is not limited. */
+    struct http2_reading *reading; /* The caller's reading time so far. NULL: no limit. */
     void *user;
     enum http2_state state;
-    bool silent;  /* http2_accept() or http2_connect() fails: do not call on_ended. */
+    bool silent;  /* The connection has failed to start, so on_ended must not be called. */
     bool ready;   /* on_ready was called. */
     bool writing; /* libuv is writing the data in in_flight. */
     bool doomed;  /* The connection must end as soon as no function of nghttp2 is running. */
     bool pinged;
     bool untrusted; /* One side refused the other's certificate. */
     bool waits;     /* The connection is in handshakes->waiting. */
-    bool off_loop;  /* The thread of a handshake is using tls, plain and shake. */
+    bool off_loop;  /* The handshake's thread is using the fields `tls`, `plain` and `shake`. */
     bool paused;    /* Reading continues in the next turn of the loop. */
 
     nghttp2_session *session;
@@ -73,21 +73,21 @@ struct http2_connection {
     TAILQ_HEAD(, http2_stream) drained; /* Streams whose on_writable must be called. */
 
     struct {
-        uv_async_t done; /* Closed when the handshake is over. */
+        uv_async_t done; /* Wakes the loop after the thread's work. Closed after the handshake. */
         uv_thread_t thread;
-        struct buffer input; /* Data for tls. */
+        struct buffer input; /* Received bytes for the thread to pass to tls_feed(). */
         struct error result;
         LIST_ENTRY(http2_connection) link;
     } shake;
 
     enum http2_drain drain;
-    uint64_t drain_at_ms; /* The time of the next step. */
+    uint64_t drain_at_ms; /* When the graceful shutdown goes to its next stage. */
     unsigned grace_ms;
     uint64_t began_ms, heard_ms, pinged_ms, lingered_ms;
     bool has_spoken; /* The peer has sent a byte. */
     bool was_probe;  /* The peer has closed without sending a byte. */
-    /* The next three fields follow a ping on a slow line. handed: bytes passed to the kernel or
-     * libuv. */
+    /* The next three fields show whether a ping still waits behind other data on a slow line.
+     * `handed` counts the bytes passed to the kernel or libuv. */
     uint64_t handed;
     uint64_t ahead; /* The value of handed when the last ping was sent. */
     uint64_t taken; /* Bytes that the peer's kernel had acknowledged at the last check. */
@@ -112,7 +112,7 @@ void http2_session_feed(struct http2_connection *c, struct bytes data);
 
 /* Defined in http2_io.c: */
 void http2_io_start(struct http2_connection *c);
-/* Schedules sending. */
+/* Makes the loop send the connection's queued data. */
 void http2_wake(struct http2_connection *c);
 void http2_doom(struct http2_connection *c, const char *why);
 /* The number of sent bytes that the peer's kernel has acknowledged. */
@@ -121,7 +121,7 @@ uint64_t http2_taken(const struct http2_connection *c);
 void http2_fed(struct http2_connection *c, int status, const char *why);
 
 /* Defined in http2_handshake.c: */
-/* Returns libuv's error. */
+/* Prepares the connection for its handshake's thread. Returns 0 or libuv's error code. */
 int http2_shake_init(struct http2_connection *c, uv_loop_t *loop);
 /* Processes data of the handshake on another thread, then calls http2_fed(). */
 void http2_shake(struct http2_connection *c, struct bytes received);

@@ -9,7 +9,7 @@
 
 enum { PAUSE_MS = 60000 };
 
-/* The pings of the keepalive carry other bytes. */
+/* The payload of the pings that measure. It tells them apart from keepalive pings. */
 static const uint8_t MARK[8] = {'m', 'e', 'a', 's', 'u', 'r', 'e', 0};
 
 void http2_round_trip_tick(struct http2_connection *c)
@@ -46,7 +46,7 @@ uint64_t http2_connection_round_trip_us(const struct http2_connection *connectio
     return least;
 }
 
-/* Data that waits for room at a peer which does not read is not on its way, and does not count. */
+/* Only data in flight counts as unacknowledged, not data that waits for the peer's TCP window. */
 struct rpc_liveness http2_connection_probe(struct http2_connection *connection)
 {
     uv_os_fd_t fd;

@@ -137,8 +137,7 @@ static int on_frame_recv(nghttp2_session *session, const nghttp2_frame *frame, v
     default:
         break;
     }
-    /* on_ready() may have refused the peer. Requests that came with its first bytes are not read.
-     */
+    /* on_ready() may have refused the peer. Then do not read the requests that it has sent. */
     return is_leaving(c) ? NGHTTP2_ERR_CALLBACK_FAILURE : 0;
 }
 
@@ -221,7 +220,8 @@ static int create_session(struct http2_connection *c, nghttp2_session_callbacks 
         return NGHTTP2_ERR_NOMEM;
     }
     nghttp2_option_set_no_auto_window_update(option, 1);
-    nghttp2_option_set_no_closed_streams(option, 1); /* Only priorities need them; gRPC has none. */
+    /* Closed streams need to be kept only for priorities, and gRPC has none. */
+    nghttp2_option_set_no_closed_streams(option, 1);
     nghttp2_option_set_peer_max_concurrent_streams(option, 100);
     nghttp2_option_set_max_settings(option, SETTINGS_ENTRIES_MAX);
     nghttp2_option_set_stream_reset_rate_limit(option, RESET_BURST, RESET_RATE);

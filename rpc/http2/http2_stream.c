@@ -23,7 +23,7 @@ struct http2_stream *http2_stream_attach(struct http2_connection *c, int32_t id)
     return stream;
 }
 
-/* before is the previous capacity of the queue. */
+/* Calls on_memory if the capacity of the stream's queue has changed from `before`. */
 static void tell_memory(const struct http2_stream *stream, size_t before)
 {
     struct http2_connection *c = stream->connection;

@@ -213,8 +213,7 @@ static int set_up(struct tls_connection *connection, struct error *err)
     int code = mbedtls_ssl_setup(ssl, &connection->context->config);
     if (code == 0 && connection->context->role == TLS_CLIENT) {
         char host[IDENTITY_HOST_SIZE];
-        /* Without a name mbedTLS checks none; check_peer() still requires a node of this cluster.
-         */
+        /* Without a name mbedTLS checks none. check_peer() still requires one of our nodes. */
         code = mbedtls_ssl_set_hostname(
             ssl, connection->node == 0 ? NULL : identity_host(connection->node, host));
     }
@@ -401,8 +400,7 @@ void tls_close(struct tls_connection *connection)
     bool speaking = connection->established && connection->failure.status == STATUS_OK;
     if (speaking && !connection->closed) {
         connection->closed = true;
-        /* This fails only without memory. The peer then sees the connection end without a goodbye.
-         */
+        /* This fails only without memory. The connection then ends without close_notify. */
         (void)mbedtls_ssl_close_notify(&connection->ssl);
     }
 }

@@ -29,8 +29,7 @@
 /* The reason that a connection failed, if the peer's certificate has ended. */
 #define TLS_PEER_EXPIRED "the peer's certificate, or its authority's, has expired"
 
-/* A sentence of tls_context_load() has these words between the two paths, if the key is at fault.
- */
+/* If the key is wrong, the error of tls_context_load() has these words between the two paths. */
 #define TLS_WRONG_KEY " cannot be the key of "
 
 enum tls_role { TLS_CLIENT, TLS_SERVER };

@@ -22,8 +22,8 @@ static size_t read_length(const uint8_t *at)
     return (size_t)at[0] << 16 | (size_t)at[1] << 8 | at[2];
 }
 
-/* The peer may have an older or a newer certificate of the authority than we have. With the same
- * key it costs mbedTLS no more time, and mbedTLS trusts only ours. */
+/* Accepts any certificate with our CA's name and key, since the peer's may be older or newer than
+ * ours. The same key costs mbedTLS no more time to check, and mbedTLS trusts only our copy. */
 static bool is_trusted(const mbedtls_x509_crt *authority, struct bytes der)
 {
     mbedtls_x509_crt crt;

@@ -16,7 +16,7 @@
 
 enum { TLS_CHAIN_HEAD = 5 };
 
-/* Initialize this with zeros. */
+/* The state of parsing one peer's handshake. Initialize it with zeros. */
 struct tls_chain {
     uint8_t head[TLS_CHAIN_HEAD]; /* The header of the current record. */
     size_t head_size;

@@ -89,8 +89,8 @@ void erasure_assess(struct cluster_erasure *progress, struct health_node *nodes,
     check_copies(progress, record_index);
 }
 
-/* The age counts from the erasure record, not from when the member fell behind. So an old copy of a
- * node that comes back is reported as soon as it has caught up. */
+/* Warns of an erasure that a node has left unfinished for too long. The time counts from the
+ * erasure record, so a node that returns with old data is reported as soon as it has caught up. */
 void health_check_erasure(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms)
 {

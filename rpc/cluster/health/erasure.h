@@ -24,19 +24,20 @@ struct erasure_member {
     const char *address;
     const Zhurnal__V1__StatusResponse *status; /* NULL if the member does not answer. */
     Zhurnal__V1__ActObstacle obstacles[ERASURE_OBSTACLES_MAX];
-    unsigned obstacle_count; /* 0 if the member has finished. */
+    unsigned obstacle_count; /* The number of obstacles. 0: the member has finished the erasure. */
 };
 
-/* This struct points into the nodes' answers. */
+/* How far each member and backup copy is with one erasure. It points into the nodes' answers. */
 struct cluster_erasure {
     struct erasure_member members[ERASURE_MEMBERS_MAX];
     unsigned count; /* 0: no node has named the members. */
     struct health_copies copies;
-    Zhurnal__V1__ActObstacle copy_obstacles[COPIES_MAX]; /* For each copy. UNSPECIFIED: finished. */
+    /* What keeps each backup copy from finishing the erasure. UNSPECIFIED: it has finished. */
+    Zhurnal__V1__ActObstacle copy_obstacles[COPIES_MAX];
     bool is_complete;
 };
 
-/* Also sets is_old of the nodes, as health_check() does. The erasure record's index is above 0. */
+/* Fills *progress for the erasure record at record_index (not 0). Also calls health_find_old(). */
 void erasure_assess(struct cluster_erasure *progress, struct health_node *nodes, unsigned count,
     uint64_t record_index);
 

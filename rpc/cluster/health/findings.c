@@ -176,7 +176,7 @@ static bool has_item(const struct detail *list, const char *item, size_t size)
     return false;
 }
 
-/* Each language gets the same items. */
+/* Adds a new item to the list. It is left out in all languages if it does not fit in one. */
 static void add_item(struct detail *list, const char *const item[LANGUAGES])
 {
     const bool is_first = list->in[LANGUAGE_ENGLISH][0] == '\0';
@@ -230,7 +230,8 @@ void finding_join_lists(struct finding *into, const struct finding *other)
     }
 }
 
-/* Only one list may differ. Otherwise the line would say that each host has each school's fault. */
+/* Only one list may differ: merging "host A, school 1" with "host B, school 2" would blame both
+ * hosts for both schools. */
 bool finding_merge(struct finding *into, const struct finding *other)
 {
     const struct names names = names_of(&finding_rows[into->key]);

@@ -19,7 +19,7 @@ enum finding_key {
     FINDING_KEYS
 };
 
-/* A Russian letter takes two bytes. */
+/* The two sizes are in bytes. They allow for Russian texts, in which a letter takes two bytes. */
 enum { FINDING_ARGUMENTS_MAX = 5, DETAIL_SIZE = 700, FINDING_LINE_SIZE = 1400 };
 
 /* Parses "en" or "ru", as in the setting `language`. Anything else is English. */
@@ -34,7 +34,7 @@ struct detail {
 
 struct finding {
     enum finding_key key;
-    struct detail arguments[FINDING_ARGUMENTS_MAX + 1]; /* The last is FINDING_OF()'s filler. */
+    struct detail arguments[FINDING_ARGUMENTS_MAX + 1]; /* FINDING_OF() adds one empty argument. */
 };
 
 /* FINDING_OF(key, arguments...) points to a finding that lives until the end of the block. */
@@ -49,7 +49,7 @@ const char *finding_text(
  * except for one list. */
 bool finding_merge(struct finding *into, const struct finding *other);
 bool finding_has_list(enum finding_key key);
-/* Adds the items of all lists, whatever the other arguments are. */
+/* Adds the items of each list argument of `other` to `into`, even if other arguments differ. */
 void finding_join_lists(struct finding *into, const struct finding *other);
 
 /* Makes an argument that is the same in each language, such as a name, an address or a command. */
@@ -58,7 +58,7 @@ struct detail detail_number(uint64_t number);
 struct detail detail_duration(int64_t ms);
 struct detail detail_date(int64_t ms);
 struct detail detail_time(int64_t ms); /* To the minute, in UTC. */
-/* Makes an argument of an English text from a node or a portal. The SENT rows may translate it. */
+/* Makes an argument of an English text from a node or portal. findings.def may translate it. */
 struct detail detail_sent(const char *text);
 /* Makes an argument from a PHRASE row. Use it as detail_phrase(PHRASE_X, arguments...). */
 #define detail_phrase(...) detail_of(FINDING_OF(__VA_ARGS__))
@@ -66,11 +66,11 @@ struct detail detail_of(const struct finding *phrase);
 /* Adds an item to a list, unless it is there. A list is zeroed at first. */
 void detail_add(struct detail *list, struct detail item);
 
-/* A row of findings.def. A SENT row has no key. */
+/* A row of findings.def. Rows of the kind SENT, which only translate a text, have no key. */
 struct finding_row {
     const char *key;
     const char *cause[LANGUAGES];
-    const char *action[LANGUAGES]; /* NULL: the row is no finding. */
+    const char *action[LANGUAGES]; /* What to do about it. NULL in PHRASE and SENT rows. */
 };
 extern const struct finding_row finding_rows[FINDING_KEYS];
 

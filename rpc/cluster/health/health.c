@@ -29,7 +29,7 @@ void health_add(struct health *health, enum health_level level, const struct fin
 {
     unsigned at = merge(health, health->line_count, level, finding);
     if (at < health->line_count) {
-        /* After its last school is added, the line of one portal may equal that of another. */
+        /* The merge has changed this finding, so it may now merge with an earlier one too. */
         if (merge(health, at, level, &health->findings[at]) < at) {
             remove_line(health, at);
             health->problems -= level > HEALTH_WARNING;
@@ -37,7 +37,7 @@ void health_add(struct health *health, enum health_level level, const struct fin
         return;
     }
     health->problems += level > HEALTH_WARNING;
-    /* The lines decide the result. If the list is full, a worse finding replaces the last. */
+    /* The worst finding decides the result, so in a full list a worse one replaces the last. */
     const bool is_full = health->line_count == HEALTH_LINES_MAX;
     at = is_full ? HEALTH_LINES_MAX - 1 : health->line_count++;
     if (!is_full || level > health->levels[at]) {
@@ -80,7 +80,8 @@ bool health_all_members_answer(const struct health_node *nodes, unsigned count)
     return named > 0;
 }
 
-/* Whether all members' addresses are known, and none is this one. A node may have two names. */
+/* Whether `endpoint` is surely no member's address: all their addresses are known, and none equals
+ * it. The node behind it could still be a member, because a node may have two names. */
 static bool is_of_no_member(const struct health_node *nodes, unsigned count, const char *endpoint)
 {
     unsigned others = 0;
@@ -110,7 +111,7 @@ static bool is_silent_endpoint(
     return false;
 }
 
-/* Checks what a node reports about other members. If both report one refusal, it is added once. */
+/* Checks what a node says of other members. A refusal that both sides report is added once. */
 static void check_members(struct health *health, const struct health_view *view, struct detail name,
     const group_status *group)
 {
@@ -134,7 +135,7 @@ static void check_members(struct health *health, const struct health_view *view,
 
 /* ---- two clusters after a recovery ---- */
 
-/* A read-only restore has the newest epoch, but is not the cluster. It is only checked alone. */
+/* A read-only restore has the newest epoch, so mark it as old if any ordinary node answers. */
 void health_find_old(struct health_node *nodes, unsigned count)
 {
     uint64_t newest = 0;
@@ -153,7 +154,7 @@ void health_find_old(struct health_node *nodes, unsigned count)
     }
 }
 
-/* Nodes with their data from before the recovery find each other, and elect a leader too. */
+/* Reports nodes left from before a recovery. They may elect a leader and form a second cluster. */
 static void check_epochs(struct health *health, const struct health_view *view)
 {
     struct detail old = {0};
@@ -270,7 +271,8 @@ static void check_writes(
     }
 }
 
-/* Nodes that lost data vote only after a leader resyncs them. Uncertain nodes wait for that. */
+/* Reports a cluster that can elect no leader, because too many voters have or may have lost data. A
+ * node that has lost data votes only after a leader has resynced its log. */
 static void check_losses(struct health *health, const struct health_view *view)
 {
     const struct health_node *nodes = view->nodes;
@@ -305,7 +307,7 @@ static void check_losses(struct health *health, const struct health_view *view)
     }
 }
 
-/* If most members answer, they run, and an election that does not end waits for their disks. */
+/* Explains why there is no leader. If most members answer, slow disks are taken as the cause. */
 static void find_no_leader(struct health *health, const struct health_view *view)
 {
     struct detail slow = {0};
@@ -368,7 +370,7 @@ static uint64_t first_difference(const group_status *a, const group_status *b)
     return 0;
 }
 
-/* Warns of unencrypted backups, because a new node may have got the example configuration. */
+/* Warns if only `strict` encrypts backups: the other node may have the example configuration. */
 static void compare_backups(struct health *health, const struct health_view *view,
     const node_status *strict, const node_status *status)
 {
@@ -452,7 +454,7 @@ void health_check(struct health *health, struct health_node *nodes, unsigned cou
         const struct detail name = health_host(&view, nodes[i].status->node);
         check_leader(health, &view, name, group, leading);
         health_check_machine(health, name, nodes[i].status, now_ms);
-        /* A node with a full disk is behind too, but advice to wait would be wrong. */
+        /* With a full disk, pass 0 so that the node is not called behind: waiting won't help. */
         health_check_progress(health, &view, name, group,
             nodes[i].status->disk_full ? 0 : committed, health_has_slow_disk(nodes[i].status));
         if (group->leader == nodes[i].status->node) {

@@ -12,8 +12,8 @@
 
 enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_HINTS_MAX = 40 };
 
-/* A `reads_failure` that begins with this text is a warning, and any other one is a hint. Nodes of
- * other versions send these words too, so they must not change. */
+/* If a node's `reads_failure` (a fault of its access log) begins with this text, it is a warning,
+ * otherwise a hint. Nodes of other versions send these words too, so they must not change. */
 #define HEALTH_LOST_READS "a day of reads is damaged or lost"
 
 struct health_node {
@@ -34,7 +34,7 @@ enum health_level {
 /* Advice that is not about a fault. It does not change the exit code. */
 struct health_hint {
     const char *kind;    /* A name for programs, such as "mixed-versions". */
-    bool is_of_links;    /* The hint is about the keys `links` and `prefer`. */
+    bool is_of_links;    /* The hint is about the settings `links` and `prefer`. */
     bool is_of_settings; /* The hint says where a cluster setting is not in effect. */
     struct finding finding;
     char text[FINDING_LINE_SIZE]; /* The finding in English. */
@@ -45,8 +45,8 @@ struct health {
     unsigned answers;
     uint64_t leader;   /* The leader that all answering nodes name. 0: there is none. */
     uint64_t leads;    /* The leader that a majority of the members name. 0: none is known. */
-    unsigned problems; /* 0: all is well. */
-    unsigned behind;   /* How many problems are nodes that lack entries, and may have them soon. */
+    unsigned problems; /* The number of findings that are worse than a warning. */
+    unsigned behind;   /* How many of the problems are only nodes that have yet to catch up. */
     /* A finding for each problem, and warnings of possible problems. Equal findings are merged. */
     struct finding findings[HEALTH_LINES_MAX];
     enum health_level levels[HEALTH_LINES_MAX]; /* The level of each finding. */
@@ -69,7 +69,7 @@ void health_advise(struct health *health, const struct health_node *nodes, unsig
 /* Finds the hints. Call it after health_check(). */
 void health_hint(struct health *health, const struct health_node *nodes, unsigned count);
 
-/* Returns a node's name for messages. machine_name.h has the rule. */
+/* Returns a node's name for messages, usually its host (see machine_name.h). */
 struct detail health_node_host(const struct health_node *nodes, unsigned count, uint64_t node);
 
 /* Why a member is failing, as words that follow its name. NULL: it works, or recovers by itself.
@@ -86,7 +86,7 @@ bool health_screen_times(const struct health *health, const struct health_node *
 
 /* Whether it is time to renew a certificate. begins_ms is 0 if it is not known. */
 bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms);
-/* Whether the expiry of this holder's certificate is a fault even while nobody calls with it. */
+/* Whether the expiry of a certificate of this kind and name is a fault even while it is unused. */
 bool health_watches_unused(enum identity_kind kind, const char *name);
 
 /* The front ends that have called one node in the last minute, for its metrics. */

@@ -10,9 +10,9 @@
 #include <stdio.h>
 
 enum {
-    SILENT_MS = 60000, /* A portal reports every ten seconds. */
-    /* A certificate begins an hour before it is signed. Then the portal has two minutes to start.
-     */
+    SILENT_MS = 60000, /* A portal is silent after this long. It should report every ten seconds. */
+    /* A portal's first report is due this long after its certificate becomes valid: that is an hour
+     * before the signing, and the portal gets two more minutes to start. */
     FIRST_REPORT_MS = 62 * 60 * 1000,
     IN_USE_DAYS = 7,
     FORGOTTEN_DAYS = 30, /* After this, a silent unpaired portal counts as removed. */
@@ -41,7 +41,7 @@ static int64_t our_time(const struct health_view *view, const node_status *statu
     return at_ms != 0 ? at_ms + (view->now_ms - status->machine_clock_ms) : 0;
 }
 
-/* A newer node may know more kinds of certificates. */
+/* Whether this program knows the kind of the caller's certificate. A newer node may know more. */
 static bool is_of_known_kind(const caller_status *caller)
 {
     return caller->principal != NULL && (int)caller->principal->kind >= IDENTITY_NODE &&
@@ -81,7 +81,7 @@ static bool is_same_name(const caller_status *a, const caller_status *b)
         strcmp(a->principal->name, b->principal->name) == 0;
 }
 
-/* Adds what the other nodes know. Returns false if an earlier node has named this certificate. */
+/* Merges all nodes' data on one certificate into *seen. False: an earlier node has listed it. */
 static bool join(const struct health_view *view, struct sighting *seen)
 {
     bool is_first = false;
@@ -202,7 +202,7 @@ static struct detail name_of(const struct health_view *view, const caller_status
         detail_number(principal->schools[0]));
 }
 
-/* Returns a name such as "frontend portal (school 77)". The kind is the word of `cert issue`. */
+/* Returns a name such as "frontend portal (school 77)". The first word is as in `cert issue`. */
 static struct detail who(const struct health_view *view, const caller_status *caller)
 {
     return detail_phrase(PHRASE_CALLER,
@@ -210,7 +210,8 @@ static struct detail who(const struct health_view *view, const caller_status *ca
         name_of(view, caller));
 }
 
-/* A portal reports to one node. To call it silent, all members must be asked and up long enough. */
+/* A portal reports to one node only. So it can be called silent only if all members were asked, and
+ * have run long enough to get a report. */
 static bool can_tell_silence(const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
@@ -246,7 +247,7 @@ static void check_portal(
     if (is_refused(view, portal->caller)) {
         return;
     }
-    /* A portal that was restarted with another certificate is checked by that one at once. */
+    /* If the portal has since reported with another certificate, this report is outdated. */
     bool is_older = has_reported(view, portal, portal->reported_ms);
     if (silent_ms <= SILENT_MS && (!is_older || portal->last_ms == view->now_ms)) {
         health_check_report(health, view, name_of(view, portal->caller), portal->report);
@@ -308,7 +309,8 @@ bool health_is_just_certified(const Zhurnal__V1__PortalOrders *settings, int64_t
     return settings != NULL && settings->newest_begins_ms >= now_ms - FIRST_REPORT_MS;
 }
 
-/* Signed settings only grow, so the node with the most is right. NULL: no node knows the name. */
+/* Returns the signed settings about this portal, or NULL if no node has any. A node's set of signed
+ * settings only grows, so the node with the largest set is believed. */
 static const Zhurnal__V1__PortalOrders *signed_settings_about(
     const struct health_view *view, const char *name)
 {
@@ -340,7 +342,7 @@ static bool can_tell_removal(const struct health_view *view)
     return false;
 }
 
-/* portal.state is the state without regard to the signed settings, which are applied here. */
+/* Adds the portal to `served`. If the signed settings revoke it, that overrides portal.state. */
 static void add_portal(
     const struct health_view *view, struct served *served, struct served_portal portal)
 {
@@ -375,7 +377,7 @@ static void add_reporting(
     }
 }
 
-/* Restored nodes have no reports, but the signed settings name each portal that was paired. */
+/* Adds a portal known only from the signed settings: restored nodes have no portal reports. */
 static void add_paired(const struct health_view *view, struct served *served, const char *name)
 {
     const Zhurnal__V1__PortalOrders *settings = signed_settings_about(view, name);
@@ -408,7 +410,8 @@ void health_list_portals(const struct health_view *view, struct served *served)
                 add_paired(view, served, settings->portal_orders[k]->name);
             }
         }
-        for (size_t k = 0; settings != NULL && k < settings->n_portals; k++) { /* Older nodes. */
+        /* Older nodes list the paired portals in this field. */
+        for (size_t k = 0; settings != NULL && k < settings->n_portals; k++) {
             if (settings->portals[k]->principal != NULL) {
                 add_paired(view, served, settings->portals[k]->principal->name);
             }
@@ -424,7 +427,7 @@ static bool ends_soon(const struct health_view *view, const struct sighting *see
         is_in_use(view, seen);
 }
 
-/* An off-site backup copy is checked together with its reports, in health_copies.c. */
+/* Off-site backup copies have witness certificates too, but health_copies.c checks those. */
 bool health_watches_unused(enum identity_kind kind, const char *name)
 {
     return kind == IDENTITY_WITNESS ? copy_name_of(kind, name) == NULL : district_is_own_name(name);
@@ -435,8 +438,8 @@ static bool is_witness(const Zhurnal__V1__Principal *principal)
     return (int)principal->kind == IDENTITY_WITNESS;
 }
 
-/* The district's directory switches to renewed certificates by itself, so those are checked only in
- * the signed settings. A witness may keep using an old certificate. */
+/* Whether to check the certificate that the caller really uses. A witness may keep using an old
+ * one. The district's directory takes renewed ones by itself, so the signed settings suffice. */
 static bool is_checked_by_use(const caller_status *caller)
 {
     const Zhurnal__V1__Principal *principal = caller->principal;
@@ -516,7 +519,7 @@ struct health_callers health_count_callers(const node_status *status)
     struct health_callers found = {0};
     for (struct caller_walk walk = {0}; walk_on(&view, &walk);) {
         int64_t ends_ms = walk.at.caller->ends_ms;
-        /* A front end that has moved to another node may have a new certificate there. */
+        /* Count only recent callers: one that moved to another node may have a new certificate. */
         bool is_here = max_i64(walk.at.last_ms, walk.at.expired_ms) > view.now_ms - SILENT_MS;
         if (is_frontend(walk.at.caller) && is_here && is_in_use(&view, &walk.at)) {
             bool is_first = found.first_end_ms == 0 || ends_ms < found.first_end_ms;

@@ -8,12 +8,13 @@
 #include <stdlib.h>
 
 static const int64_t OLD_MS = COPY_OLD_HOURS * (int64_t)MS_IN_HOUR;
-/* In CopyReport.left these words follow the name of a file. Copies of all versions send them. */
+/* In CopyReport.left, which names a file that a backup copy never deletes, these words give the
+ * reason. All versions send them. */
 static const char LOST_ENTRIES[] = " has entries that the log lacks";
 
 /* ---- joining what the nodes know ---- */
 
-/* Asks all nodes, because a node that was off may not have the revocation yet. */
+/* Whether this backup copy is revoked. Asks all nodes, because one that was off may not know. */
 static bool is_retired(const struct health_node *nodes, unsigned count, const char *name)
 {
     char caller[2 * IDENTITY_NAME_SIZE];
@@ -45,7 +46,7 @@ static struct health_copy *find_or_add(struct health_copies *copies, const char 
     return &copies->at[copies->count++];
 }
 
-/* The age of a report is counted by the clock of its node alone. */
+/* Merges one node's data on a backup copy into *copy. A report's age is by that node's clock. */
 static void take(
     struct health_copy *copy, const Zhurnal__V1__CallerStatus *seen, const node_status *status)
 {
@@ -113,9 +114,9 @@ static void check_age(struct health *health, const struct health_copy *copy, int
     }
 }
 
-/* A cluster of an earlier release may have kept such a file for years, and an upgrade must not
- * change its monitoring. So there this is only a hint, until `setup` has followed a restore. `copy`
- * must have a report. */
+/* Whether to warn that `copy` keeps a backup with entries that the log lacks. An upgrade must not
+ * change the monitoring, so a cluster of an earlier release gets only a hint, until `setup` has
+ * followed a restore. `copy` must have a report. */
 static bool warns_of_lost_entries(const struct health_view *view, const struct health_copy *copy)
 {
     bool is_required = health_requires(view, SETTING_REQUIRE_COPY);
@@ -163,7 +164,7 @@ void health_check_copies(struct health *health, const struct health_view *view)
     }
 }
 
-/* A copy that has a certificate but has saved no backup does not meet the requirement. */
+/* Warns if an off-site backup copy is required, but none has saved a backup yet. */
 void health_require_copy(struct health *health, const struct health_view *view)
 {
     struct health_copies copies;
@@ -173,7 +174,7 @@ void health_require_copy(struct health *health, const struct health_view *view)
     }
     health_find_copies(&copies, view->nodes, view->count);
     for (unsigned i = 0; i < copies.count; i++) {
-        /* A copy that has had enough time is reported by check_age(). */
+        /* If a copy has saved nothing although it is older than OLD_MS, check_age() reports it. */
         if (copies.at[i].saved_ms != 0 ||
             llabs(view->now_ms - copies.at[i].certificate->begins_ms) > OLD_MS) {
             return;
@@ -187,7 +188,7 @@ void health_require_copy(struct health *health, const struct health_view *view)
     }
 }
 
-/* Without a recipient a copy gets no backup, and another hint comes first. */
+/* Advises an off-site backup copy, but only if backups are encrypted: it gets no others. */
 void health_hint_no_copy(struct health_hint *hint, const struct health_view *view)
 {
     struct health_copies copies;

@@ -9,18 +9,18 @@
 
 enum {
     COPIES_MAX = 8,
-    COPY_OLD_HOURS = 48, /* A copy's timer runs twice a day. */
+    COPY_OLD_HOURS = 48, /* A copy's backup is too old after this. A copy runs twice a day. */
 };
 
-/* This struct points into the nodes' answers. */
+/* What the nodes know of one off-site backup copy. It points into the nodes' answers. */
 struct health_copy {
     const char *name;
     const Zhurnal__V1__CallerStatus *certificate;
     const Zhurnal__V1__CopyReport *report; /* The newest report. NULL if no node has one. */
-    int64_t silent_ms;                     /* The time since that report. */
-    int64_t saved_ms;                      /* From the newest report that has it, or 0. */
-    uint64_t last_index;                   /* From the same report as saved_ms. */
-    uint64_t clean_index;                  /* 0 also if the report is about another epoch. */
+    int64_t silent_ms;                     /* The age of `report`. */
+    int64_t saved_ms;                      /* When the copy's newest whole backup was made, or 0. */
+    uint64_t last_index;                   /* The last log index in that backup. */
+    uint64_t clean_index; /* Its last finished erasure in this epoch, as a log index, or 0. */
 };
 
 struct health_copies {

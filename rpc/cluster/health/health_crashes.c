@@ -10,7 +10,7 @@ static struct detail name_work(const Zhurnal__V1__Crash *crash)
         : work;
 }
 
-/* A node that has stopped before an entry has a line of its own for that. */
+/* Reports a node's crashes. A stop before an entry that crashed it is reported elsewhere. */
 static void check_node(struct health *health, struct detail host, const node_status *status)
 {
     struct detail works = {.more = 0};

@@ -20,7 +20,7 @@ void health_hint_add(struct health_hint *hint, const struct finding *finding)
     (void)finding_text(&hint->finding, LANGUAGE_ENGLISH, hint->text);
 }
 
-/* Two releases once had the same version. They differ in the level that they know. */
+/* Compares the highest feature level too, because two releases have the same version number. */
 static bool run_alike(const node_status *a, const node_status *b)
 {
     return strcmp(a->version, b->version) == 0 && a->level_max == b->level_max;
@@ -51,8 +51,8 @@ static void mixed_versions(struct health_hint *hint, const struct health_view *v
     }
 }
 
-/* A member that has not answered may support only a lower feature level. A node that rebuilds its
- * views still reports an earlier level. */
+/* Advises raising the feature level. All members must have answered, as one may support only a
+ * lower level. A node that rebuilds its views reports an outdated level, which is ignored. */
 static void low_level(struct health_hint *hint, const struct health_view *view)
 {
     const struct health_node *nodes = view->nodes;
@@ -71,7 +71,7 @@ static void low_level(struct health_hint *hint, const struct health_view *view)
     }
 }
 
-/* An older node reports nothing about this key. mixed_versions() names such a node. */
+/* Finds nodes that cannot use the key for checkpoints. Older nodes do not report this. */
 static void no_log_key(struct health_hint *hint, const struct health_view *view)
 {
     char reason[DETAIL_SIZE];
@@ -168,7 +168,7 @@ static void unrecorded_reads(struct health_hint *hint, const struct health_view 
     }
 }
 
-/* Programs read the kinds, so they never change. A function that writes no text finds nothing. */
+/* All hints. Programs read `kind`, so it never changes. find() adds no text if all is well. */
 static const struct {
     const char *kind;
     void (*find)(struct health_hint *hint, const struct health_view *view);

@@ -1,4 +1,4 @@
-/* The hosts of nodes and portals, from all answers. machine_name.h has the rule. */
+/* Names nodes and portals by their hosts (machine_name.h), using the answers of all nodes. */
 #include "base/hex.h"
 #include "base/node_name.h"
 #include "rpc/cluster/health/health_private.h"
@@ -55,7 +55,7 @@ struct detail health_host(const struct health_view *view, uint64_t node)
     return name_at(view, node, address_of(view->nodes, view->count, node));
 }
 
-/* A certificate has an IPv6 address without the brackets. */
+/* Names a removed node by the host in its certificate, where an IPv6 address has no brackets. */
 struct detail health_removed_host(
     const struct health_view *view, const Zhurnal__V1__CallerStatus *removed)
 {
@@ -72,9 +72,9 @@ struct detail health_node_host(const struct health_node *nodes, unsigned count, 
     return health_host(&(struct health_view){.nodes = nodes, .count = count}, node);
 }
 
-/* Pairing calls the portal beside a node "portal-ID" or "school-ID", with all digits of the node's
- * id. Another portal is known only by its own sub-name, because the name by which people come may
- * lead to several machines. */
+/* A portal that was paired on a node's machine is named "portal-ID" or "school-ID", with the node's
+ * full id, and has that node's address. For another portal, use its machine's own DNS name
+ * (sub_name), because the public name may lead to several machines. */
 static const char *portal_address(const struct health_view *view, const char *name)
 {
     const char *dash = strchr(name, '-');

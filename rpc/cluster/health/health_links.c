@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 enum {
-    /* Within a town a round trip is shorter. A radio link or a mobile modem takes longer. */
+    /* A round trip this long is slow: longer than in a town, as by radio or a mobile modem. */
     SLOW_TRIP_MS = 30,
 };
 
@@ -98,7 +98,7 @@ static uint64_t commit_us(const node_status *status)
     return least != UINT64_MAX ? least : 0;
 }
 
-/* The result does not depend on the current leader, because an election may choose another. */
+/* Finds a voter under which writes would be much slower. Any voter may be elected leader. */
 void health_hint_far_voter(struct health_hint *hint, const struct health_view *view)
 {
     const node_status *near = NULL;

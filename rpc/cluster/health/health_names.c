@@ -6,7 +6,7 @@
 
 enum { ADDRESS_SIZE = 100 };
 
-/* Gets the portal's host name. Returns false for a portal of one school, or an unknown address. */
+/* Gets the host of the portal's address. False if unknown, or if the portal is for one school. */
 static bool name_of(const struct health_portal *portal, char name[ADDRESS_SIZE])
 {
     char address[ADDRESS_SIZE];
@@ -40,7 +40,7 @@ static bool share_a_name(const struct health_view *view)
     return false;
 }
 
-/* If some portals share a name, one more portal with a name of its own is no risk. */
+/* Finds host names that only one portal serves. That is no risk if other portals share a name. */
 void health_hint_one_portal(struct health_hint *hint, const struct health_view *view)
 {
     char name[ADDRESS_SIZE];

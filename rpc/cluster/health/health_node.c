@@ -13,14 +13,14 @@ enum {
     DISK_LEFT_MIN = 1 << 30,
     HEXADECIMAL = 16,
     FILES_UNDER_WAY = 20,
-    /* An answer is up to --timeout seconds old, by default 30. */
+    /* Times further apart than this are reported. An answer may be --timeout (30) s old. */
     CLOCK_DIFFERENCE_MS = 60000,
-    CLOCK_OFF_MS = 2000, /* A clock that is further off does not count. */
+    CLOCK_OFF_MS = 2000, /* A member's clock that is off by more than this counts as wrong. */
 };
 
 static const int64_t EXPIRES_SOON_MS = INT64_C(30) * 24 * 60 * 60 * 1000;
 
-/* Reports the error without the endpoint's address, because the line already names it. */
+/* Reports a node that does not answer. Its address is cut from the error, to show it once. */
 void health_check_silent(struct health *health, const struct health_node *node, bool is_stranger)
 {
     const char *why = strstr(node->error, node->endpoint);
@@ -54,7 +54,7 @@ struct detail health_detail_of_end(const struct health *health, int64_t ends_ms)
         ends_ms <= health->now_ms ? PHRASE_EXPIRED : PHRASE_EXPIRES, detail_date(ends_ms));
 }
 
-/* An expired certificate gets other advice: only one that is still in use can be renewed. */
+/* Advice differs before and after the expiry: only a certificate still in use can be renewed. */
 void health_check_end(struct health *health, struct detail whose, int64_t ends_ms)
 {
     health_add(health, health_level_of_end(health, ends_ms),
@@ -76,7 +76,7 @@ static void check_certificates(
     }
 }
 
-/* A single backup may fail, and a large backup takes a while. */
+/* The last backup is too old only after two intervals and an hour: one may fail, or be slow. */
 static void check_backup(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms)
 {
@@ -107,7 +107,7 @@ struct detail health_reason(const char *sent)
     return sent[0] != '\0' ? detail_phrase(PHRASE_REASON, detail_sent(sent)) : detail_plain("");
 }
 
-/* A few files are always on their way while teachers upload. */
+/* A few missing homework files are no problem: new uploads are still being copied to the node. */
 static void check_files(
     struct health *health, struct detail name, const Zhurnal__V1__FilesStatus *files)
 {
@@ -168,7 +168,7 @@ void health_check_machine(
     }
 }
 
-/* The node names the members that it waits for by their ids. */
+/* Translates a node's state text. In "waits for ID, ID", the ids are replaced by host names. */
 static struct detail state_of(const struct health_view *view, const char *sent)
 {
     static const char BEFORE[] = "waits for ";
@@ -287,7 +287,7 @@ static void check_member_clocks(
     }
 }
 
-/* Nobody can tell which clock is right, so all are named. */
+/* Reports every member's time, because the clocks disagree and nobody can tell which is right. */
 static void name_all_clocks(
     struct health *health, const struct health_view *view, const group_status *group)
 {
@@ -303,7 +303,7 @@ static void name_all_clocks(
     problem(health, FINDING_CLOCKS_DISAGREE, shown);
 }
 
-/* Without a majority of clocks the leader counts on from their last agreement. */
+/* Reports clocks that disagree. The leader then counts time on from when a majority last agreed. */
 static void check_agreement(
     struct health *health, const struct health_view *view, const group_status *group)
 {

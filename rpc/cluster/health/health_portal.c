@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 enum {
-    HTTPS_LIFE_PARTS = 4, /* Tools renew such a certificate with a third of its life left. */
+    HTTPS_LIFE_PARTS = 4, /* Warn at 1/4 of a certificate's life left: tools renew it at 1/3. */
     HTTPS_WARNING_DAYS_MAX = 90,
     HTTPS_PROBLEM_DAYS = 14,
     VERSION_SIZE = 32,
@@ -46,8 +46,8 @@ uint64_t health_count_waiting(const Zhurnal__V1__PortalReport *report)
     return count;
 }
 
-/* Returns false if the mailbox is not why e-mails wait. A blocked mailbox also stops codes and
- * alerts, so it is reported even while no notification waits. */
+/* Reports a blocked or full mailbox, and returns whether it did. A blocked mailbox also stops
+ * e-mails with codes and alerts, so it is reported even while no notification waits. */
 static bool check_mailbox(struct health *health, struct detail name,
     const Zhurnal__V1__PortalReport *report, bool is_stuck, int64_t now_ms)
 {
@@ -63,7 +63,7 @@ static bool check_mailbox(struct health *health, struct detail name,
     return false;
 }
 
-/* All schools of a portal have the same servers, so there is one line for each channel. */
+/* Adds one finding for each failing channel (e-mail, SMS…): a portal's schools share them. */
 static void check_channels(struct health *health, struct detail name,
     const Zhurnal__V1__PortalReport *report, int64_t now_ms)
 {
@@ -103,7 +103,7 @@ static void check_channels(struct health *health, struct detail name,
     }
 }
 
-/* One portal may be meant to have no mail server, if another one has. */
+/* A portal without a mailbox is not blamed for unsent alerts, if another portal can send them. */
 static void check_mail(struct health *health, const struct health_view *view, struct detail name,
     const Zhurnal__V1__PortalReport *report)
 {
@@ -118,7 +118,7 @@ static void check_mail(struct health *health, const struct health_view *view, st
 
 /* ---- HTTPS ---- */
 
-/* An older portal does not say when its certificate begins. */
+/* Reports an HTTPS certificate that expires soon. begins_ms is 0 if an older portal omits it. */
 static void check_https(struct health *health, enum finding_key key, struct detail shown_by,
     int64_t begins_ms, int64_t ends_ms)
 {
@@ -137,7 +137,8 @@ static void check_https(struct health *health, enum finding_key key, struct deta
     health_add(health, level, FINDING_OF(key, shown_by, health_detail_of_end(health, ends_ms)));
 }
 
-/* The shared name leads to one of the machines, and it is better to report that machine. */
+/* Whether the HTTPS certificate that the probe saw is also reported for a single machine. That is
+ * better than reporting it under the DNS name that the machines share. */
 static bool is_named_otherwise(
     const Zhurnal__V1__PortalReport *report, const Zhurnal__V1__PortalProbe *probe)
 {

@@ -17,7 +17,8 @@ static inline const group_status *group_of(const struct health_node *node)
     return counts ? node->status->groups[0] : NULL;
 }
 
-/* NULL as for group_of(), and if the node is too old for signed settings or a front end asked. */
+/* Returns the status of a node's signed settings. NULL if group_of() is NULL, if the node is too
+ * old to have them, or if the caller is a front end. */
 static inline const Zhurnal__V1__OrdersStatus *signed_settings_of(const struct health_node *node)
 {
     return group_of(node) != NULL ? node->status->orders : NULL;
@@ -28,7 +29,7 @@ struct health_view {
     const struct health_node *nodes;
     unsigned count;
     int64_t now_ms;
-    bool is_of_one_node; /* Trust this node about portals, although there are more members. */
+    bool is_of_one_node; /* Only one node was asked. It may still call a portal silent. */
 };
 
 /* Whether the node may have lost the last entries that it confirmed. group->doubt says why. */
@@ -53,7 +54,7 @@ void health_add(struct health *health, enum health_level level, const struct fin
 #define warning(health, ...)  health_add(health, HEALTH_WARNING, FINDING_OF(__VA_ARGS__))
 #define problem(health, ...)  health_add(health, HEALTH_PROBLEM, FINDING_OF(__VA_ARGS__))
 #define critical(health, ...) health_add(health, HEALTH_CRITICAL, FINDING_OF(__VA_ARGS__))
-/* A hint has one finding. Each further call only adds to its lists. */
+/* Sets the hint's one finding. Further calls only add items to that finding's list arguments. */
 #define hint_add(hint, ...) health_hint_add(hint, FINDING_OF(__VA_ARGS__))
 void health_hint_add(struct health_hint *hint, const struct finding *finding);
 
@@ -61,14 +62,14 @@ void health_hint_add(struct health_hint *hint, const struct finding *finding);
 /* `name` is the name in the portal's certificate. */
 struct detail health_portal_host(const struct health_view *view, const char *name);
 struct detail health_host(const struct health_view *view, uint64_t node);
-/* removed->principal must not be NULL. */
+/* Returns the name of a removed node for messages. removed->principal must not be NULL. */
 struct detail health_removed_host(
     const struct health_view *view, const Zhurnal__V1__CallerStatus *removed);
-/* A silent portal whose node does not answer either has no line of its own. This turns the node's
- * line into FINDING_MACHINE_SILENT, and returns it. NULL: there is no such line. */
+/* If a portal and the node on its machine are both silent, one finding covers both. This turns the
+ * node's finding into FINDING_MACHINE_SILENT and returns it. NULL: the node has no such finding. */
 struct finding *health_silent_machine(
     struct health *health, const struct health_view *view, const char *portal);
-enum { MACHINE_SILENT_UNSENT = 2, MACHINE_SILENT_RECORD }; /* The arguments that the caller sets. */
+enum { MACHINE_SILENT_UNSENT = 2, MACHINE_SILENT_RECORD }; /* That finding's last two arguments. */
 
 /* health_node.c */
 /* For a certificate's expiry, these return its level and "expires on DATE" or "expired on DATE". */
@@ -85,7 +86,6 @@ void health_check_machine(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms);
 void health_check_progress(struct health *health, const struct health_view *view,
     struct detail name, const group_status *group, uint64_t committed, bool has_slow_disk);
-/* Checks the clocks of all members, as the leader reports them. */
 void health_check_clocks(
     struct health *health, const struct health_view *view, const group_status *group);
 
@@ -100,15 +100,15 @@ void health_hint_people(struct health_hint *hint, const struct health_view *view
 /* An iterator over the portals that are in use. Initialize it with zeros. */
 struct health_portal {
     const char *name;
-    const Zhurnal__V1__Configured *configured; /* NULL if no node knows it. */
+    const Zhurnal__V1__Configured *configured; /* Keys of its configuration file, or NULL. */
     const Zhurnal__V1__PortalReport *report;
-    unsigned node; /* Private, like the next field. */
+    unsigned node; /* Private, like `next`: the position of the iterator. */
     size_t next;
 };
 bool health_next_portal(const struct health_view *view, struct health_portal *portal);
 
 struct served;
-/* Fills `served`, except for the probes. */
+/* Lists all known portals in `served`. It leaves the field `probe` of each unset. */
 void health_list_portals(const struct health_view *view, struct served *served);
 /* Whether a portal may not be using its newest certificate yet. `settings` may be NULL. */
 bool health_is_just_certified(const Zhurnal__V1__PortalOrders *settings, int64_t now_ms);
@@ -117,7 +117,7 @@ bool health_is_just_certified(const Zhurnal__V1__PortalOrders *settings, int64_t
 void health_check_crashes(struct health *health, const struct health_view *view);
 
 /* health_schools.c */
-/* Whether the nodes know that no such school is registered. */
+/* Whether the nodes are sure that the journal has no school with this number. */
 bool health_lacks_school(const struct health_view *view, uint64_t school);
 bool health_has_protection(const struct health_view *view, uint64_t school);
 void health_check_overdue(struct health *health, const struct health_view *view);
@@ -138,8 +138,8 @@ void health_hint_unproven(struct health_hint *hint, const struct health_view *vi
 void health_check_settings(struct health *health, const struct health_view *view);
 void health_hint_overridden(struct health_hint *hint, const struct health_view *view);
 bool health_has_alert_sender(const struct health_view *view);
-/* `id` is one of the SETTING_REQUIRE_*. A thing that is not proven gets a warning if it is
- * required, and otherwise only a hint. */
+/* Whether the setting `id`, one of SETTING_REQUIRE_*, is on. If so, the lack of what it requires
+ * (such as a backup copy) is a warning, and otherwise only a hint. */
 bool health_requires(const struct health_view *view, enum setting_id id);
 bool health_is_switched_off(const struct health_view *view, enum setting_id id);
 void health_require_alerts(struct health *health, const struct health_view *view);

@@ -9,7 +9,7 @@
 void health_result_add(
     struct check_result *result, enum check_level level, const struct finding *finding);
 
-/* Call it after health_check() and health_advise(). */
+/* Sets *result from the findings. Call it after health_check() and health_advise(). */
 void health_result(struct check_result *result, const struct health *health);
 
 #endif

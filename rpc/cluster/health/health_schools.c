@@ -37,7 +37,8 @@ bool health_has_protection(const struct health_view *view, uint64_t school)
     return found != NULL && found->has_protection;
 }
 
-/* The schools are listed after the colon, so that one more school causes no new alert. */
+/* Reports overdue notifications. Alerts ignore what follows a line's first colon, so the schools
+ * stand there, and one more school causes no new alert. */
 void health_check_overdue(struct health *health, const struct health_view *view)
 {
     const Zhurnal__V1__SchoolsStatus *all = newest(view);

@@ -2,7 +2,7 @@
 #include "rpc/cluster/health/health_private.h"
 #include "rpc/cluster/health/served.h"
 
-enum { FIRST_REPORTS_MS = 60000 }; /* After this uptime a node has heard from each portal. */
+enum { FIRST_REPORTS_MS = 60000 }; /* By this uptime all portals have reported to a node. */
 
 /* A node that is behind may lack a setting, so any node's answer counts. value NULL: any value. */
 static bool is_set_to(const struct health_view *view, enum setting_id id, const char *value)
@@ -49,7 +49,7 @@ bool health_requires(const struct health_view *view, enum setting_id id)
     return is_on && !health_is_switched_off(view, id);
 }
 
-/* A node that is behind may have an older value, and an older version reports no value. */
+/* Believes the nodes with the most signed settings: others may have an older value, or none. */
 enum language health_language(const struct health_node *nodes, unsigned count)
 {
     const char *value = "";
@@ -131,7 +131,7 @@ void health_hint_pending(struct health_hint *hint, const struct health_view *vie
                     health_host(view, node->status->node)));
         }
     }
-    /* An older node does not keep a portal's report about its configuration file. */
+    /* A portal that reports no configuration is old, unless an old node has dropped that part. */
     for (struct health_portal portal = {0}; all_know && health_next_portal(view, &portal);) {
         if (portal.configured == NULL && is_set(view, SETTING_MAIL)) {
             hint_add(hint, FINDING_PENDING_SETTINGS,
@@ -151,7 +151,7 @@ bool health_has_alert_sender(const struct health_view *view)
     return false;
 }
 
-/* A portal that fails to send, or that does not report, gets a finding of its own. */
+/* Whether no portal sends alerts. False if one fails or is silent: that is reported elsewhere. */
 static bool lacks_alert_sender(const struct health_view *view)
 {
     bool has_heard_all = false;

@@ -45,7 +45,7 @@ void health_compare_refusals(struct health *health, const struct health_view *vi
     for (size_t i = 0; strict->orders != NULL && i < strict->orders->n_revoked; i++) {
         const char *caller = strict->orders->revoked[i];
         if (!health_refuses(status, caller)) {
-            /* Equal items, but no lineage: the node is too old to read a revocation of an epoch. */
+            /* Same signed items, but no list of epochs: too old for an epoch's revocations. */
             const bool is_old = status->orders == NULL ||
                 (status->orders->lineage == NULL && strict->orders->lineage != NULL &&
                     field_bytes_equal(status->orders->digest, strict->orders->digest));
@@ -55,7 +55,7 @@ void health_compare_refusals(struct health *health, const struct health_view *vi
     }
 }
 
-/* With such a certificate a removed node can deceive portals for decades. */
+/* Whether the certificate lasts decades. A removed node could deceive portals for that long. */
 static bool is_long(const Zhurnal__V1__CallerStatus *certificate)
 {
     return certificate_life_is_long(
@@ -86,10 +86,10 @@ void health_check_signed_settings(struct health *health, const struct health_vie
         return;
     }
     check_members(health, view, status, group);
-    /* Only what setup revokes does no harm in a rehearsal. The first epoch is 1. */
+    /* After a restore (epoch > 1), advise `setup`: its revocations are safe in a test restore. */
     const enum finding_key still_valid =
         status->epoch > 1 ? FINDING_LOST_NODE_VALID : FINDING_REMOVED_NODE_VALID;
-    /* A node that is cut off, or copies the log, would name the newest members too. */
+    /* A node without a leader, or copying the log, would take new members for removed ones. */
     const bool knows_members = group->leader != 0 && group->pulling_to_index == 0;
     for (size_t i = 0; knows_members && i < settings->n_removed; i++) {
         const Zhurnal__V1__Principal *removed = settings->removed[i]->principal;
@@ -204,7 +204,7 @@ void health_hint_clear_backups(struct health_hint *hint, const struct health_vie
     }
 }
 
-/* At a feature level that has signed settings, the leader records them within moments. */
+/* Finds signed settings that are not in the log because the feature level is too low for that. */
 void health_hint_unrecorded(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count && hint->text[0] == '\0'; i++) {

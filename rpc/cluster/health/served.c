@@ -28,8 +28,8 @@ static const portal_probe *probe_by(const struct served_portal *prober, const ch
     return NULL;
 }
 
-/* One success is enough, because a failure may be due to the prober's own network. But a machine
- * may reach itself while others cannot reach it, so probes by other machines count first. */
+/* Ranks a probe; higher is better. A success beats a failure, which may be due to the prober's own
+ * network. Probes from other machines rank first: a machine may reach itself while others can't. */
 static int weight_of(const portal_probe *probe, bool is_of_itself)
 {
     if (probe == NULL || (probe->result != WORKS && probe->result != FAILS)) {
@@ -38,7 +38,8 @@ static int weight_of(const portal_probe *probe, bool is_of_itself)
     return 2 + (probe->result == WORKS) + (is_of_itself ? 0 : 2);
 }
 
-/* Returns the best probe of this sub-name ("": the name) among portals with the same address. */
+/* Returns the best probe of one machine's DNS name ("": of the public name), among those made by
+ * portals with the same public address. */
 static const portal_probe *best_probe(
     const struct served *served, const struct served_portal *portal, const char *sub_name)
 {
@@ -57,7 +58,7 @@ static const portal_probe *best_probe(
     return best;
 }
 
-/* Whether a machine is down. A failure under the shared name may then be that machine's alone. */
+/* Whether a machine behind the public name is down. That may explain a failure of that name. */
 static bool is_a_machine_out(const struct served *served, const struct served_portal *portal)
 {
     for (size_t i = 0; i < portal->report->n_probes; i++) {
@@ -96,7 +97,7 @@ void served_find(struct served *served, struct health_node *nodes, unsigned coun
     find(served, &(struct health_view){.nodes = nodes, .count = count, .now_ms = now_ms});
 }
 
-/* A machine may know its own name by an address that only its own network uses. */
+/* Prefers the IP address that another portal has seen: a machine may see only its local one. */
 const char *served_ip(const struct served *served, const struct served_portal *portal)
 {
     const char *ip = "";
@@ -163,8 +164,8 @@ bool served_works(const struct served *served, const struct served_portal *porta
                       : health_is_just_certified(portal->settings, served->now_ms);
 }
 
-/* If all portals of a school are revoked, the last revocation shows whether that was intended. A
- * school that is not in the journal has no users who could miss a portal. */
+/* Whether a school lacks a working portal. If all its portals are revoked, the last revocation
+ * shows whether that was intended. A school that is not in the journal needs no portal. */
 static bool is_out(const struct served *served, uint64_t school)
 {
     bool has_portal = false, was_lost = false;
@@ -236,7 +237,7 @@ static void check_schools(
     }
 }
 
-/* Whether a newer portal has replaced this one, and has taken over its sub-name. */
+/* Whether a newer portal has replaced this one, and uses the same DNS name for its machine. */
 static bool has_heir(const struct served *served, const struct served_portal *portal)
 {
     for (const struct served_portal *at = served->portals; at < served->portals + served->count;
@@ -250,7 +251,7 @@ static bool has_heir(const struct served *served, const struct served_portal *po
     return false;
 }
 
-/* Without another working portal, advice to remove a DNS record would leave the name with none. */
+/* Whether a portal with this address works. If none does, removing a DNS record cannot help. */
 static bool has_working_sibling(const struct served *served, const struct served_portal *portal)
 {
     for (const struct served_portal *at = served->portals; at < served->portals + served->count;
@@ -262,7 +263,7 @@ static bool has_working_sibling(const struct served *served, const struct served
     return false;
 }
 
-/* Browsers that come for the first time may try the dead address first, and wait for minutes. */
+/* Advises removing a dead portal's DNS record: new visitors may try it first, and wait minutes. */
 static void check_record(struct health *health, const struct health_view *view,
     const struct served *served, const struct served_portal *portal)
 {
@@ -310,8 +311,8 @@ void health_check_served(struct health *health, const struct health_view *view)
 
 enum proof { PROOF_NONE, PROOF_FROM_BEFORE_RESTORE, PROOF_HOLDS };
 
-/* Once a probe has worked, its results decide. A revoked or removed portal may have been on another
- * machine, so its probes do not count. */
+/* Finds whether the address is proven to have worked, by a probe or a browser. A revoked or removed
+ * portal may have been on another machine, so its probes do not count. */
 static enum proof find_proof(const struct health_view *view, const struct served *served,
     const struct served_portal *portal, const char *sub_name)
 {
@@ -336,7 +337,8 @@ static enum proof find_proof(const struct health_view *view, const struct served
     return proof;
 }
 
-/* A cluster that was restored by hand has no mark of `setup`, but its portals may remember. */
+/* Whether a missing proof is a warning. A proof from before a restore turns the requirement on,
+ * because after a restore by hand `setup` has not done so. */
 static bool is_required(const struct health_view *view, enum proof proof)
 {
     return proof == PROOF_FROM_BEFORE_RESTORE

@@ -15,13 +15,13 @@ enum served_state {
     SERVED_REMOVED, /* Revoked by `portal remove`. */
 };
 
-/* Portals that were set up by hand may share a name. */
+/* One portal. `name` is not unique: portals that were set up by hand may share it. */
 struct served_portal {
     const char *name;
     enum served_state state;
     const Zhurnal__V1__PortalReport *report; /* The newest report. NULL if no node has one. */
     int64_t reported_ms;
-    const Zhurnal__V1__PortalOrders *settings; /* NULL: no signed item is about this portal. */
+    const Zhurnal__V1__PortalOrders *settings; /* Signed settings about this portal, or NULL. */
     /* The probe that best shows whether people can reach the portal. NULL if nothing is known. */
     const Zhurnal__V1__PortalProbe *probe;
 };
@@ -40,7 +40,7 @@ uint64_t served_next_school(const struct served_portal *portal, uint64_t after);
 /* Whether people can use this school at this portal, as far as anybody can tell. */
 bool served_works(const struct served *served, const struct served_portal *portal, uint64_t school);
 
-/* Returns the last known IP address of the portal's sub-name, or "" if there is none. */
+/* Returns the last known IP address of the portal's own machine, or "" if there is none. */
 const char *served_ip(const struct served *served, const struct served_portal *portal);
 
 /* Writes and returns a URL's host: "journal.example" for "https://journal.example:8443/". */

@@ -9,7 +9,7 @@
 enum {
     SLOW_SCREENS_MS = 2000,
     SLOW_SCREENS_FAILED_PERCENT = 10,
-    /* At night one bad moment may be all that a portal has seen. */
+    /* Report only after trouble at this many moments: at night one may be all the traffic. */
     SLOW_SCREENS_MOMENTS_MIN = 5,
 };
 

@@ -4,8 +4,8 @@
 
 #include <stdio.h>
 
-/* A portal reports every ten seconds. A lost portal gives up its rank before the alert about its
- * loss is due. It still counts as a sender for a day. */
+/* A portal that is silent this long loses its rank among the senders of alerts, before the alert
+ * about it is due. It should report every ten seconds, and counts as a sender for a day. */
 enum { RANK_MS = 60000 };
 
 static bool counts(

@@ -1,6 +1,6 @@
-/* A node gives this to the portals that send e-mails to the administrator (portal/notifications/):
- * its check result, their ranks, and the newest record of what was sent. The board needs no leader.
- * It is only in memory, because each portal repeats its part with each exchange of signed items.
+/* What a node tells the portals that e-mail alerts to the administrator (portal/notifications/):
+ * its check result, the order of these portals, and the newest record of what was sent. It needs no
+ * leader. It is only in memory: each portal repeats its data with each exchange of signed items.
  *
  * now_ms comes from a steady clock. Threads: the loop's. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_ALERT_BOARD_H
@@ -18,9 +18,9 @@ struct alert_sender {
     int64_t reported_ms;
 };
 
-/* Initialize this with zeros. */
+/* What a node knows about alerts to the administrator. Initialize it with zeros. */
 struct alert_board {
-    struct check_result result; /* Set by the node's patrol. */
+    struct check_result result; /* The node's last health check. node/upkeep/patrol.c sets it. */
 
     /* The following fields are private. */
     struct alert_record record;
@@ -34,7 +34,7 @@ struct alert_board_answer {
     char lines[CHECK_LINES_SIZE], translated_lines[CHECK_LINES_SIZE];
 };
 
-/* Takes the report of the front end with this name. */
+/* Stores the alert report of the portal with this name, and fills *answer for that portal. */
 void alert_board_exchange(struct alert_board *board, const struct signed_settings *settings,
     const char *name, const Zhurnal__V1__AlertReport *report, int64_t now_ms,
     struct alert_board_answer *answer);

@@ -25,20 +25,20 @@ struct alert_record {
     int64_t sign_ms;
 };
 
-/* A message, with the memory that it points to. */
+/* An alert record as a protobuf message, together with the memory that the message points to. */
 struct alert_record_message {
     Zhurnal__V1__AlertRecord message;
     struct alert_faults faults, earlier_faults;
 };
 
-/* message may be NULL. */
+/* Converts a protobuf message, which may be NULL, to a record, and back. */
 struct alert_record alert_record_read(const Zhurnal__V1__AlertRecord *message, int64_t now_ms);
 Zhurnal__V1__AlertRecord *alert_record_write(
     const struct alert_record *record, int64_t now_ms, struct alert_record_message *out);
 
 bool alert_record_is_newer(const struct alert_record *record, const struct alert_record *other);
-/* An age is never too high, but is too low if its holder was switched off for a time. So if both
- * are the same record, `record` gets the earlier times. */
+/* If both are copies of one record, `record` gets the earlier times. Times are sent as ages, and an
+ * age can be too low (if a machine was switched off for a while), but never too high. */
 void alert_record_repair_ages(struct alert_record *record, const struct alert_record *other);
 
 #endif

@@ -26,7 +26,8 @@ struct settings_exchange {
     /* The next request. A portal sets request.portal once, after settings_exchange_begin(). */
     Zhurnal__V1__ExchangeOrdersRequest request;
     bool again; /* The two sets still differ: call once more. */
-    /* A node sets this after settings_exchange_begin(), because it has a lineage of its own. */
+    /* Do not take the list of epochs and members from answers. A node sets this after
+     * settings_exchange_begin(), because it has its own list. */
     bool keeps_lineage;
     /* Set this after settings_exchange_begin() to fetch the node's items and send it none. */
     bool only_takes;
@@ -42,7 +43,7 @@ struct settings_exchange {
 };
 
 void settings_exchange_begin(struct settings_exchange *exchange, struct signed_settings *settings);
-/* Adds the keys that a node's or portal's file sets (config_keys.h). The text is borrowed. */
+/* Makes the request tell which keys our configuration file sets. `configured` is borrowed. */
 void settings_exchange_tell(struct settings_exchange *exchange, const char *configured);
 
 /* Adds the items of the answer, and prepares the next request. Returns the errors of

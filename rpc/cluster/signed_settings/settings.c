@@ -58,8 +58,8 @@ const struct signed_setting *settings_held(
 
 bool settings_overridden(const char *configured, enum setting_id id)
 {
-    /* Any of these keys overrides the whole value. Otherwise the cluster's password could reach the
-     * server that the file names. */
+    /* If the configuration file has any of these keys, it overrides all of the setting `mail`.
+     * Otherwise the cluster's mail password could be sent to the server that the file names. */
     static const char *const OF_MAIL[] = {"smtp", "sender", "sms", "app", "push", "netrc"};
     bool found = config_keys_have(configured, setting_table[id].section, setting_table[id].key);
     for (size_t i = 0; id == SETTING_MAIL && i < sizeof OF_MAIL / sizeof *OF_MAIL; i++) {

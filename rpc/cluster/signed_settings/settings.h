@@ -21,15 +21,15 @@ enum setting_id {
 };
 
 enum {
-    SETTINGS_CHANGES_MAX = 2048, /* The remaining statements are reserved for revocations. */
+    SETTINGS_CHANGES_MAX = 2048, /* Limits signed values, so that room remains for revocations. */
     SETTINGS_QUOTA_MIB_MAX = 10000000,
 };
 
 struct setting {
     const char *key;
-    const char *section;                 /* The section of the file that can override it. */
-    bool (*is_valid)(const char *value); /* NULL: the value is sealed, and is for portals. */
-    const char *needs;                   /* It completes the sentence "links needs …". */
+    const char *section; /* The section of a configuration file that can override the setting. */
+    bool (*is_valid)(const char *value); /* NULL for an encrypted value, which is for portals. */
+    const char *needs; /* Describes a valid value, for the error message "KEY needs …". */
 };
 
 extern const struct setting setting_table[SETTING_COUNT];
@@ -46,16 +46,16 @@ const struct signed_setting *settings_held(
 /* Whether a configuration file with these keys (config_keys.h) overrides the setting. */
 bool settings_overridden(const char *configured, enum setting_id id);
 
-/* Each restore and recovery begins an epoch. A confirmation is a setting whose key names the epoch,
- * so a confirmation in a rehearsal does not affect the real cluster. */
+/* Writes the key of a setting that confirms something for one epoch only. Each restore or recovery
+ * begins an epoch, so a confirmation in a test restore does not affect the real cluster. */
 const char *settings_epoch_key(
     const char *prefix, uint64_t epoch, char key[SIGNED_SETTING_KEY_SIZE]);
 bool settings_confirmed(const struct signed_settings *settings, const char *prefix, uint64_t epoch);
 
-/* Confirms that notifications may be sent through the setting `mail`. */
+/* The key prefix of the confirmation that notifications may be sent by the setting `mail`. */
 #define SETTINGS_PREFIX_MAIL "mail"
-/* `setup` confirms this for the epoch in which it creates or restores a cluster. So an upgrade
- * alone turns no requirement on, and neither does a rehearsal. */
+/* The key prefix of the confirmation that turns `require_*` on by default. `setup` signs it for the
+ * epoch that it creates or restores, so an upgrade or a test restore turns no requirement on. */
 #define SETTINGS_PREFIX_REQUIREMENTS "requirements"
 
 #endif

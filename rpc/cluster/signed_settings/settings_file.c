@@ -22,7 +22,8 @@ static const char HEAD[] =
 /* Older versions treat this line as a comment. */
 static const char LINEAGE[] = "# lineage: ";
 
-/* Other comments are skipped, and so is a damaged lineage: the next exchange brings it back. */
+/* Reads the comment line that lists the epochs and members. Skips other comments, and a damaged
+ * list, which the next exchange with a node brings back. */
 static int read_remark(struct signed_settings *settings, struct bytes line)
 {
     const size_t skipped = sizeof LINEAGE - 1;
@@ -99,7 +100,7 @@ int signed_settings_load(struct signed_settings *settings, const char *path,
     struct settings_loading *loading, struct error *err)
 {
     struct buffer text = {0};
-    struct error why; /* A missing file must leave err as it is. */
+    struct error why; /* Not err itself, because a missing file is no error. */
     int status = file_read(path, FILE_MAX, &text, &why);
     status = status == STATUS_OK || status == STATUS_NOT_FOUND
         ? signed_settings_read_text(settings, buffer_bytes(&text), loading, err)

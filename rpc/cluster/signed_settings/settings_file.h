@@ -37,7 +37,7 @@ int signed_settings_save(struct signed_settings *settings, const char *path, str
 int signed_settings_text(const struct signed_settings *settings, struct buffer *out);
 /* Like signed_settings_text(), for the lines of one item. */
 int signed_settings_append_text(const struct signed_setting *item, struct buffer *out);
-/* Like signed_settings_text(), for the line of the lineage, if there is one. */
+/* Appends the line that lists the cluster's epochs and members, if the set has that list. */
 int signed_settings_append_lineage(const struct signed_settings *settings, struct buffer *out);
 
 #endif

@@ -5,8 +5,8 @@
 
 #include <stdio.h>
 
-/* The number is the time, so that a later item wins even if its directory lacks recent items. It is
- * also above all known numbers, so that a clock that is behind does no harm. */
+/* Numbers a new item; the highest number wins. It is the time, because the signer may lack recent
+ * items. It is also above all known numbers, so that a clock that is behind does no harm. */
 static uint64_t next_number(const struct settings_signer *signer)
 {
     uint64_t number = signer->now_ms > 0 ? (uint64_t)signer->now_ms : 1;
@@ -52,7 +52,7 @@ static int sign(
     return status;
 }
 
-/* machine is the node on the machine that has the key. 0: the revocation applies in all epochs. */
+/* `machine` is the id of the node on the key's machine. If 0, the revocation is for all epochs. */
 static int revoke_name(const struct settings_signer *signer, enum identity_kind kind,
     const char *name, uint64_t machine, bool is_removal, struct error *err)
 {

@@ -14,7 +14,7 @@ struct settings_signer {
     const struct authority *authority;
     int64_t now_ms;
     const char *why;
-    /* The epoch for revocations of machines and their portals. 0: they apply in all epochs. */
+    /* Revocations of machines and their portals are tied to this epoch. 0: to no epoch. */
     uint64_t epoch;
 };
 
@@ -23,7 +23,7 @@ struct settings_signer {
 int signed_settings_revoke(const struct settings_signer *signer, enum identity_kind kind,
     const char *name, struct error *err);
 
-/* Like signed_settings_revoke(), for a portal. `node` is the node on its machine, or 0 if none. */
+/* Revokes a portal's certificates. `node` is the node on the portal's machine, or 0 if none. */
 int signed_settings_revoke_portal(
     const struct settings_signer *signer, const char *name, uint64_t node, struct error *err);
 
@@ -33,15 +33,15 @@ int signed_settings_revoke_portal(
 int signed_settings_revoke_machine(
     const struct settings_signer *signer, uint64_t node, struct error *err);
 
-/* The id in the name of a portal is that of the node on its machine. If the machine has had earlier
- * portals, their count comes before it, as a ninth digit. 0: there is no such id. */
+/* Convert between a node's id and the ID in the name "portal-ID" of its machine's portal. That ID
+ * has the count of the machine's earlier portals as a ninth hex digit. 0: the id does not fit. */
 uint64_t signed_settings_portal_id(uint64_t node, unsigned earlier);
 uint64_t signed_settings_portal_node(uint64_t id);
-/* Like signed_settings_portal_node(), for a name such as "portal-ID". 0: the name has no id. */
+/* Returns the id of the node on the machine of the portal "portal-ID". 0: the name has no id. */
 uint64_t signed_settings_node_of_portal(const char *name);
 
-/* Revokes a front end, and notes that no portal is expected in its place. It also signs for a name
- * that is revoked already, unless that was noted. */
+/* Revokes a portal, and notes that no other portal is expected in its place. If the name is already
+ * revoked without that note, it signs a second revocation with the note. */
 int signed_settings_remove_portal(
     const struct settings_signer *signer, const char *name, struct error *err);
 
@@ -49,12 +49,12 @@ int signed_settings_remove_portal(
 int signed_settings_set_recipient(const struct settings_signer *signer,
     const uint8_t recipient[SIGNED_RECIPIENT_SIZE], struct error *err);
 
-/* Sets a key of settings.h, or unsets it if value and sealed are empty. It signs even a value that
- * seems to be in force already, because the set may lack a later item. */
+/* Signs a value for a setting (settings.h), or unsets it if `value` and `sealed` are empty. It
+ * signs even a value that seems to be in force already, because the set may lack a later change. */
 int signed_settings_set(const struct settings_signer *signer, const char *key, const char *value,
     struct bytes sealed, struct error *err);
 
-/* Signs a confirmation of settings.h for this epoch. Does nothing if the set has it already. */
+/* Signs the setting that settings_epoch_key() names for this epoch, unless the set has it. */
 int signed_settings_confirm(
     const struct settings_signer *signer, const char *prefix, uint64_t epoch, struct error *err);
 

@@ -27,7 +27,7 @@ int signed_settings_choose(const struct signed_settings *settings,
     *choice = (struct settings_choice){0};
     int status =
         choose(settings, given->authority, now_s, &choice->of_authority, &choice->authority);
-    /* The given file is appended after the longer certificate, because it may have more CAs. */
+    /* Append the given ca.pem after the longer-lasting certificate: it may hold more CAs. */
     if (status == STATUS_OK) {
         status = buffer_append(&choice->authority, given->authority.data, given->authority.size);
     }

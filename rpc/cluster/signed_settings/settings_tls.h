@@ -16,8 +16,8 @@ struct settings_choice {
     struct certificate of_authority, of_certificate;
 };
 
-/* Chooses the certificates that take the place of these two. They are the given ones if the set has
- * no longer ones. Call settings_choice_deinit() in every case. */
+/* Chooses our certificate and the CA's: the longest-lasting versions in the signed settings, or
+ * else those in `given`. Call settings_choice_deinit() in every case. */
 int signed_settings_choose(const struct signed_settings *settings,
     const struct tls_credentials *given, int64_t now_s, struct settings_choice *choice,
     struct error *err);
@@ -27,7 +27,7 @@ void settings_choice_deinit(struct settings_choice *choice);
 bool signed_settings_have_longer(
     const struct signed_settings *settings, const struct settings_choice *choice, int64_t now_s);
 
-/* As tls_context_load(), with the same sentences, but with the certificates that
+/* Like tls_context_load(), with the same error messages, but uses the certificates that
  * signed_settings_choose() finds at this moment. Call settings_choice_deinit() in every case. */
 int settings_tls_load(struct tls_context **context, enum tls_role role,
     const struct tls_files *files, const struct signed_settings *settings,

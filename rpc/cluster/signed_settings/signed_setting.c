@@ -84,8 +84,8 @@ static bool is_key(const char *key)
     return size > 0 && size < SIGNED_SETTING_KEY_SIZE && key[size] == '\0';
 }
 
-/* room is as large as the encoded statement. The setting fits, because its cluster alone takes more
- * there than two NULs. */
+/* Copies the statement into *item. `room` is as large as the encoded statement. A setting's texts
+ * fit there with their two NULs, because the encoding also holds the cluster's id. */
 static int read_fields(struct signed_setting *item, const Zhurnal__V1__OrderStatement *statement,
     uint8_t *room, struct error *err)
 {

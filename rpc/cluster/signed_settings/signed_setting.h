@@ -13,10 +13,10 @@
 enum {
     SIGNED_SETTING_ID_SIZE = SHA256_SIZE,
     SIGNED_RECIPIENT_SIZE = 32,
-    SIGNED_SETTING_WHY_MAX = 500,                       /* In bytes. */
-    SIGNED_SETTING_KEY_SIZE = 48,                       /* A setting's key, with its NUL. */
-    SIGNED_SETTING_STATEMENT_MAX = 2048,                /* Older versions refuse a larger one. */
-    SIGNED_SETTING_ENCODED_MAX = IDENTITY_DER_MAX + 64, /* An encoded zhurnal.v1.Order. */
+    SIGNED_SETTING_WHY_MAX = 500,        /* In bytes. */
+    SIGNED_SETTING_KEY_SIZE = 48,        /* A setting's key, with its NUL. */
+    SIGNED_SETTING_STATEMENT_MAX = 2048, /* In bytes. Older versions refuse larger statements. */
+    SIGNED_SETTING_ENCODED_MAX = IDENTITY_DER_MAX + 64, /* The largest encoded signed item. */
 };
 
 enum signed_setting_kind {
@@ -25,34 +25,34 @@ enum signed_setting_kind {
     SIGNED_REVOCATION,
     SIGNED_RECIPIENT,
     SIGNED_VALUE,
-    SIGNED_TAKEOVER, /* The authority has taken the place of another one. */
+    SIGNED_TAKEOVER, /* Says that this CA has replaced an earlier CA. */
     SIGNED_UNKNOWN,  /* A statement of a later version. It is kept and passed on. */
 };
 
 /* All pointers lead into the item's own memory. */
 struct signed_setting {
     enum signed_setting_kind kind;
-    /* The hash that the authority has signed. Anybody can turn one ECDSA signature into another
-     * valid one, so the signature is no part of it. */
+    /* The item's id is the hash that the CA has signed. It does not cover the signature, because
+     * anybody can turn one ECDSA signature into another valid one. */
     uint8_t id[SIGNED_SETTING_ID_SIZE];
     Zhurnal__V1__Order message;
 
-    /* Set for SIGNED_CERTIFICATE and SIGNED_AUTHORITY. A statement sets only the cluster in the
-     * identity, and a revocation also the kind, the name and the node. */
+    /* Complete only for SIGNED_CERTIFICATE and SIGNED_AUTHORITY. Other items set just
+     * identity.cluster, and a revocation also the revoked kind, name and node. */
     struct certificate certificate;
 
-    /* `number` and `why` are set only for statements. */
+    /* Of two items about one thing, the higher number wins. Certificates set neither field. */
     uint64_t number;
-    char why[SIGNED_SETTING_WHY_MAX + 1]; /* Text from people: escape it. */
+    char why[SIGNED_SETTING_WHY_MAX + 1]; /* The reason, typed by a person. Escape it to show it. */
     bool is_removal; /* For SIGNED_REVOCATION: no other portal is expected in its place. */
-    /* For a SIGNED_REVOCATION that names its epoch, and otherwise 0. machine is a node's id. */
+    /* If a revocation is tied to an epoch: that epoch, and the revoked machine's node. Else 0. */
     uint64_t epoch, machine;
     uint8_t recipient[SIGNED_RECIPIENT_SIZE];
-    /* These are set for SIGNED_VALUE. An empty value with nothing sealed unsets the key. */
-    const char *key, *value; /* Escape the value. */
+    /* These are set for SIGNED_VALUE. If `value` and `sealed` (encrypted) are empty, it unsets. */
+    const char *key, *value; /* Escape `value` before showing it. */
     struct bytes sealed;
     /* These are set for SIGNED_TAKEOVER. */
-    uint8_t former_key_sha256[SHA256_SIZE]; /* All zeros if it is not known. */
+    uint8_t former_key_sha256[SHA256_SIZE]; /* Hash of the replaced CA's key; zeros if unknown. */
     bool is_stolen, has_new_portal_key;
 };
 

@@ -19,7 +19,7 @@ struct signed_settings {
     const struct signed_setting *recipient;
     Zhurnal__V1__Lineage *lineage; /* One allocation, including the lineage's lists. */
     size_t lineage_changes;
-    bool is_lineage_heard; /* The lineage came from a node, and not from a file. */
+    bool is_lineage_heard; /* `lineage` came from a node's answer, and not from a file. */
 };
 
 int signed_settings_create(
@@ -125,9 +125,9 @@ static bool has_had(const Zhurnal__V1__Lineage *lineage, uint64_t epoch)
         numbers_have(lineage->earlier_epochs, lineage->n_earlier_epochs, epoch);
 }
 
-/* A lineage is not signed, and the known one may come from a stolen node. So it outranks another
- * only if it has all epochs of that one, and with them their revocations. A lineage from a file may
- * have the epoch of a rehearsal, so any other epoch replaces it. */
+/* Whether `heard` is older than the known lineage (the cluster's epochs and members). The known one
+ * is unsigned and may come from a stolen node, so it wins only if it has all epochs of `heard`. One
+ * from a file may be of a test restore, so any other epoch replaces it. */
 static bool is_behind(const struct signed_settings *settings, const Zhurnal__V1__Lineage *heard)
 {
     const Zhurnal__V1__Lineage *known = settings->lineage;
@@ -155,7 +155,8 @@ int signed_settings_hear_lineage(
     return signed_settings_set_lineage(settings, lineage);
 }
 
-/* A holder without a lineage must not refuse the nodes that could tell it one. */
+/* Without a list of the cluster's epochs, ignore revocations that are tied to an epoch. They could
+ * make us refuse the very nodes that can send that list. */
 bool signed_settings_ignore(
     const struct signed_settings *settings, const struct signed_setting *item)
 {
@@ -255,8 +256,8 @@ const struct signed_setting *signed_settings_removal(
 
 /* ---- adding ---- */
 
-/* Two copies of the authority's directory may choose the same number. Then the id decides, so that
- * all holders agree. */
+/* Two copies of the CA's directory may give two items the same number. Then the higher id wins, so
+ * that all programs agree. */
 static bool is_later(const struct signed_setting *a, const struct signed_setting *b)
 {
     return a->number != b->number ? a->number > b->number

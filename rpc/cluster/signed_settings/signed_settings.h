@@ -10,7 +10,7 @@
 
 #include "rpc/cluster/signed_settings/signed_setting.h"
 
-/* The two kinds have separate limits, so that certificates never take the room of a revocation. */
+/* Certificates have a limit of their own, so that they never take the room of a revocation. */
 enum { SIGNED_SETTINGS_CERTIFICATES_MAX = 4096, SIGNED_SETTINGS_STATEMENTS_MAX = 4096 };
 
 struct signed_settings;
@@ -63,16 +63,17 @@ struct signed_setting_verifier *signed_settings_verifier(struct signed_settings 
 
 /* ---- the holder's cluster ---- */
 
-/* The lineage decides whether a revocation that names its epoch applies. NULL: the set has no
- * lineage, and ignores all such revocations. The result is valid until the lineage changes. */
+/* Returns the lineage: the cluster's epochs and members, which decide if a revocation tied to an
+ * epoch applies. It is valid until it changes. NULL: there is none, and such revocations are
+ * ignored. */
 const Zhurnal__V1__Lineage *signed_settings_lineage(const struct signed_settings *settings);
-/* Keeps a copy. Returns STATUS_OK or STATUS_NO_MEMORY. */
+/* Stores a copy of the cluster's epochs and members. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int signed_settings_set_lineage(
     struct signed_settings *settings, const Zhurnal__V1__Lineage *lineage);
-/* Sets the lineage from a node's answer, unless `lineage` is NULL or that node is behind. */
+/* Stores the epochs and members that a node has sent, unless they are NULL or older than ours. */
 int signed_settings_hear_lineage(
     struct signed_settings *settings, const Zhurnal__V1__Lineage *lineage);
-/* Whether the item is a revocation that does not apply in the holder's cluster. */
+/* Whether the item is a revocation that is tied to an epoch, and does not apply in our cluster. */
 bool signed_settings_ignore(
     const struct signed_settings *settings, const struct signed_setting *item);
 
@@ -82,7 +83,7 @@ bool signed_settings_ignore(
  * is preferred. Returns NULL if there is none, or if it is ignored. */
 const struct signed_setting *signed_settings_revocation(
     const struct signed_settings *settings, enum identity_kind kind, const char *name);
-/* Like signed_settings_revocation(), but also returns a revocation that is ignored. */
+/* Like signed_settings_revocation(), but also finds one that signed_settings_ignore() excludes. */
 const struct signed_setting *signed_settings_any_revocation(
     const struct signed_settings *settings, enum identity_kind kind, const char *name);
 
@@ -100,7 +101,7 @@ const struct signed_setting *signed_settings_removal(
 bool signed_settings_certify(
     const struct signed_settings *settings, enum identity_kind kind, const char *name);
 
-/* Returns the recipient of backups with the highest number, or NULL if there is none. */
+/* Returns the latest item that sets the public key for backups, or NULL if there is none. */
 const struct signed_setting *signed_settings_recipient(const struct signed_settings *settings);
 
 /* Returns the item about this setting with the highest number, or NULL if there is none. That item
@@ -108,7 +109,7 @@ const struct signed_setting *signed_settings_recipient(const struct signed_setti
 const struct signed_setting *signed_settings_value(
     const struct signed_settings *settings, const char *key);
 
-/* Returns the takeover with the highest number, or NULL for the cluster's first authority. */
+/* Returns the latest item that says a CA was replaced, or NULL for the cluster's first CA. */
 const struct signed_setting *signed_settings_takeover(const struct signed_settings *settings);
 
 /* Returns the longest-lasting certificate that has the key, the identity and the hosts of `own`,
