@@ -24,7 +24,7 @@ enum {
 };
 
 static const char NAME[] = "zhurnal backup 1";
-/* A release without increments refuses this name. It would ignore a new field in the head. */
+/* Increments begin with this text, which an older release refuses. It would ignore a new field. */
 static const char INCREMENT_NAME[] = "zhurnal follow 1";
 enum { NAME_SIZE = sizeof NAME - 1 };
 static_assert(sizeof INCREMENT_NAME == sizeof NAME, "format");
@@ -256,7 +256,7 @@ static int make_records(
         return error_set(err, status, "the log cannot be read at index %" PRIu64 ": %s",
             writer->next, status_text(status));
     }
-    /* A repair may bring an erased text back. It resets the scrubbed index before it writes. */
+    /* A repaired record may bring an erased text back. A repair lowers log_scrubbed() first. */
     if (log_scrubbed(writer->log) < writer->head.scrubbed_index) {
         free(records);
         return error_set(err, STATUS_PRECONDITION,

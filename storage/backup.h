@@ -50,7 +50,7 @@ struct backup_previous {
 };
 
 struct backup_head {
-    uint8_t id[SHA256_SIZE]; /* The hash of the encoded head. Writing and reading set it. */
+    uint8_t id[SHA256_SIZE]; /* The hash of the encoded header. Writing and reading set it. */
     uint8_t cluster[UUID_SIZE];
     uint64_t epoch;
     uint32_t group;
@@ -60,11 +60,11 @@ struct backup_head {
     uint64_t last_index, last_term; /* The backup's last record, which is committed. */
     uint8_t digest[SHA256_SIZE];    /* The running digest at last_index. */
     int64_t newest_ms;              /* When the newest entry was recorded. */
-    uint64_t scrubbed_index; /* The scrubbed index of the log, as of the beginning of the backup. */
+    uint64_t scrubbed_index; /* Texts erased up to this index were gone when the backup began. */
     bool sealed;             /* The backup is encrypted for the key `recipient`. */
     uint8_t recipient[BACKUP_CIPHER_KEY_SIZE];
     struct backup_previous previous;
-    bool has_list; /* A list of homework files must be beside the backup, even an empty one. */
+    bool has_list; /* A list of the homework files, even if empty, must lie beside the backup. */
     /* The next two fields are only for automatic backups. Older releases wrote neither. */
     uint64_t number;   /* The sequence number of the backup in its directory. */
     int64_t agreed_ms; /* made_at_ms by the clocks of the members. 0: they did not agree. */
@@ -88,7 +88,6 @@ static inline const uint8_t *backup_full_id(const struct backup_head *head)
     return backup_is_increment(head) ? head->previous.full_id : head->id;
 }
 
-/* Returns the time at which the chain's full backup was made. */
 static inline int64_t backup_full_made_at_ms(const struct backup_head *head)
 {
     return backup_is_increment(head) ? head->previous.full_made_at_ms : head->made_at_ms;
@@ -128,11 +127,11 @@ struct backup {
     const char *path;
     /* Private. */
     FILE *file;
-    uint64_t expected; /* The first record of the next block. */
+    uint64_t expected; /* The index with which the next block must begin. */
     bool ended, readable;
     struct backup_cipher seal;
     uint8_t sealed_key[BACKUP_CIPHER_SEALED_KEY_SIZE], stream_header[BACKUP_CIPHER_HEADER_SIZE];
-    uint8_t *content, *plain; /* BACKUP_BLOCK_MAX bytes each. */
+    uint8_t *content, *plain; /* A block as read, and decrypted. BACKUP_BLOCK_MAX bytes each. */
     struct bytes rest;        /* The block's records that are not read yet. */
     uint64_t next;
 };

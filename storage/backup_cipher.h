@@ -42,7 +42,6 @@ struct backup_cipher {
     crypto_secretstream_xchacha20poly1305_state stream; /* Private. */
 };
 
-/* Begins to encrypt. */
 int backup_cipher_begin(struct backup_cipher *seal, const uint8_t recipient[BACKUP_CIPHER_KEY_SIZE],
     uint8_t sealed_key[BACKUP_CIPHER_SEALED_KEY_SIZE], uint8_t header[BACKUP_CIPHER_HEADER_SIZE],
     struct error *err);

@@ -118,7 +118,7 @@ static void mark_log(char path[PATH_MAX])
     if (at + sizeof BAD_PAGE_FILE <= PATH_MAX) {
         memcpy(path + at, BAD_PAGE_FILE, sizeof BAD_PAGE_FILE);
         int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-        (void)fsync(fd); /* If the file is lost, the node only meets the page again. */
+        (void)fsync(fd); /* Without this file, the next start only hits the bad page again. */
     }
 }
 
@@ -193,8 +193,8 @@ static void be_the_first(void)
     is_first = true;
 }
 
-/* Ends the process after a SIGBUS at this address. Returns only if no file is mapped there and the
- * crash can be attributed to some work: a wild pointer has met one of the kernel's own pages. */
+/* Ends the process after a SIGBUS at this address. It returns only in a node, if no file is mapped
+ * there and bad_page_blame() names a database. The cause is then a wild pointer, not the disk. */
 static void end_at(const void *address)
 {
     static char path[PATH_MAX];
@@ -228,7 +228,7 @@ static void note_crash(void)
     }
 }
 
-/* LMDB stores a transaction whole or not at all, so a crash at an entry leaves the views intact. */
+/* Exits after a crash while applying an entry. The views are intact: LMDB commits are atomic. */
 static _Noreturn void end_at_entry(void)
 {
     note_crash();
@@ -262,7 +262,7 @@ static void on_signal(int number, siginfo_t *info, void *context)
         (void)pthread_sigmask(SIG_SETMASK, &interrupted->uc_sigmask, NULL);
         siglongjmp(*way_out, 1);
     }
-    /* A wild pointer may give SIGBUS too, mostly without an address. */
+    /* A SIGBUS without an address comes from a wild pointer, not from an unreadable page. */
     if (is_fault && number == SIGBUS && info->si_addr != NULL && !is_first) {
         end_at(info->si_addr);
     }

@@ -20,7 +20,7 @@
 #include <stdbool.h>
 
 #define BAD_PAGE_FILE "unreadable"
-/* BAD_PAGE_FILE gets this name when a start tries the log again, until it has written the log. */
+/* A start that retries the log renames BAD_PAGE_FILE to this, until it has written to the log. */
 #define BAD_PAGE_TRIED "tried"
 
 enum bad_page_end {

@@ -126,7 +126,7 @@ static bool decode(const uint8_t in[NOTE_SIZE], struct crash_note *note, uint32_
     return true;
 }
 
-/* Stores a note in memory. The note about an entry is never displaced from a full list. */
+/* Stores a note in memory. In a full list it replaces the oldest note not about an entry. */
 static void keep(const struct crash_note *note)
 {
     struct crash_note *place = find(note->kind, note->school);
@@ -161,7 +161,7 @@ static size_t parse(struct bytes file)
     return others;
 }
 
-/* Rewrites the file without expired notes. If a failure loses the rest, the node crashes again. */
+/* Rewrites the file without expired notes. If valid notes get lost, a crash merely repeats. */
 static void shorten_file(struct bytes old)
 {
     static uint8_t file[CRASH_NOTES_MAX * NOTE_SIZE];
@@ -188,7 +188,7 @@ static void append(const struct crash_note *note, int flags)
     }
 }
 
-/* A fixed program may have the same version, so the size and time of its file count too. */
+/* Identifies this build. A bug fix may keep the version, so the file's size and time count too. */
 static uint32_t identify_build(void)
 {
     struct stat program = {0};
@@ -221,7 +221,7 @@ void crash_note_name(const char *kind)
     named = kind;
 }
 
-/* Only for refused work does this check on the disk whether the file was deleted. */
+/* Deleting the crash file ends a refusal. For speed, the disk is checked only before refusing. */
 bool crash_note_refuses(const char *kind, uint64_t school)
 {
     if (fate_of(find(kind, school)) != CRASH_REFUSED) {
@@ -291,7 +291,8 @@ bool crash_note_stops_at(uint64_t index, uint64_t term)
     return entry != NULL && index == crash_note_stop() && entry->term == term;
 }
 
-/* Changes the entry's fate. It does not create the file, which `retry` may just have deleted. */
+/* Changes what happens with the entry that crashed the node. It does not create the crash file,
+ * which `zhurnalctl retry` may just have deleted. */
 static void change_fate(enum crash_fate from, enum crash_fate to)
 {
     const struct crash_note *entry = find(APPLYING, 0);
@@ -347,7 +348,7 @@ void crash_note_blame_sender(void)
     named = "a signal of another process";
 }
 
-/* If the note is lost, the node crashes once more. */
+/* A failed write is ignored: without the note, the node only crashes once more. */
 bool crash_note_write(void)
 {
     const struct crash_work *work = working;

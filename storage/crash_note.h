@@ -31,13 +31,14 @@
 #include <stdint.h>
 
 #define CRASH_NOTE_FILE "log/crashed"
-/* With STATUS_UNAVAILABLE a client would crash the next node, and avoid this one for all work. */
+/* The status of refused work. After STATUS_UNAVAILABLE a client would send the request to the next
+ * node, crash that too, and avoid this node for all work. */
 #define CRASH_NOTE_REFUSAL STATUS_INTERNAL
 
 enum {
     CRASH_NOTES_MAX = 1024, /* If the list is full, a new note replaces the oldest. */
     CRASH_KIND_SIZE = 64,
-    /* For this long a crash is reported, and another counts as the second. It covers a weekend. */
+    /* How long a crash is reported, and makes another count as the second. Covers a weekend. */
     CRASH_NOTE_KEPT_MS = 3 * MS_IN_DAY,
 };
 
@@ -48,7 +49,7 @@ struct crash_note {
     char kind[CRASH_KIND_SIZE]; /* Empty: the thread had named no work. */
     uint64_t school;
     uint64_t index, term; /* They identify the entry. 0: the work was not an entry. */
-    uint64_t first;       /* Any record from here to index may be the cause. */
+    uint64_t first;       /* Any log record from `first` to `index` may have caused the crash. */
     int64_t last_ms;      /* The time of the last crash, by the machine's clock. */
     uint32_t crashes;
     enum crash_fate fate;
@@ -63,8 +64,8 @@ bool crash_note_next(size_t *at, struct crash_note *note);
 
 /* ---- work ---- */
 
-/* Names this thread's work, which is never refused. kind is borrowed until the next call, and may
- * be NULL. Like every kind, it must be an ASCII text of the program, never text from a client. */
+/* Sets the name that a crash note gives this thread's work. Such work is never refused. kind may be
+ * NULL, is borrowed until the next call, and must be our own ASCII text, never a client's. */
 void crash_note_name(const char *kind);
 
 struct crash_work { /* Private. */
@@ -73,8 +74,8 @@ struct crash_work { /* Private. */
     const struct crash_work *outer;
 };
 
-/* Names this thread's work until crash_note_end(), which must follow in any case. A crash counts
- * for the innermost work. CRASH_NOTE_REFUSAL: the caller must not do the work. err may be NULL. */
+/* Begins work that a crash is blamed on; the innermost counts. crash_note_end() must always follow.
+ * CRASH_NOTE_REFUSAL: this work has crashed twice, so do not do it. err may be NULL. */
 int crash_note_begin(struct crash_work *work, const char *kind, uint64_t school, struct error *err);
 void crash_note_end(const struct crash_work *work);
 
@@ -84,10 +85,10 @@ bool crash_note_refuses(const char *kind, uint64_t school);
 
 /* From now on, a crash of this thread is attributed to this record. Index 0: to no record. */
 void crash_note_applying(uint64_t index, uint64_t term);
-/* The thread now commits the records from `first` to that record. Any of them may cause a crash. */
+/* From now on, a crash is blamed on the records from `first` to that of crash_note_applying(). */
 void crash_note_committing(uint64_t first);
 
-/* Returns the index of the entry that crashed, or 0 if none did or it has been applied since. */
+/* Returns the index of the entry that crashed the node. 0: none, or it has been applied since. */
 uint64_t crash_note_index(void);
 /* Like crash_note_index(), but returns the first record that may have caused the crash. */
 uint64_t crash_note_first(void);
@@ -97,19 +98,20 @@ uint64_t crash_note_stop(void);
  * have crashed at a record that was never committed. */
 bool crash_note_stops_at(uint64_t index, uint64_t term);
 
-/* Lets the node apply again if the entry of the crash is applied now, or the file was deleted. */
+/* Ends the stop before the entry that crashed, if it is applied or the crash file was deleted. */
 void crash_note_review(uint64_t applied);
 
 bool crash_note_awaits_others(void);
-/* Sets the fate of the entry that crashed. Does nothing unless crash_note_awaits_others(). */
+/* Sets what to do with the entry that crashed the node. Only if crash_note_awaits_others(). */
 void crash_note_decide(enum crash_fate fate);
 
-/* A cluster's only voter has no other member to ask, so its first crash drops its views at once. */
+/* Tells whether the node is the only voter. It then drops its views at the first crash at an entry,
+ * because it cannot ask whether others crash there too. */
 void crash_note_set_alone(bool is_alone);
 
 /* ---- for the signal handler ---- */
 
-/* True if this thread applies an entry, and its crash must not drop the views. */
+/* True if this thread is applying an entry, and the views must be kept if it crashes now. */
 bool crash_note_keeps_views(void);
 /* Call it if another process has sent the signal, so that this thread's work is not blamed. */
 void crash_note_blame_sender(void);

@@ -20,8 +20,8 @@ enum {
      * for the page above it, and one more if the row does not fit. The pages higher up, and the
      * list of free pages, fit into the reserve. */
     CHANGE_PAGES = 3,
-    /* For a longer list of free pages, the checksum would take longer than a commit without a
-     * flush. So it is written only by env_close(). */
+    /* A commit updates the checksum of the free list only if the list has at most this many pages.
+     * Otherwise that would take longer than an unflushed commit, and env_close() does it. */
     NOTED_PAGES_MAX = 8,
     TABLE_OF_TABLES = 1, /* The MDB_dbi of LMDB's table that lists all tables. */
     FIRST_TABLE = 2,     /* LMDB numbers the named ones from here on, as they are opened. */
@@ -78,8 +78,8 @@ static struct bytes bytes_of_val(MDB_val val)
 
 /* ---- the environment ---- */
 
-/* LMDB writes a new lock file through a memory map. On a full disk that ends the process with
- * SIGBUS. */
+/* Refuses to create LMDB's lock file on a full disk. LMDB writes it through a memory map, which
+ * would end the process with SIGBUS. */
 static int check_room(const char *path, struct error *err)
 {
     char file[DIRECTORY_PATH_SIZE];
@@ -153,8 +153,7 @@ static int open_mdb(struct env *env, const char *path)
         rc = mdb_env_open(env->mdb, path, flags, 0600);
     }
     if (rc == MDB_SUCCESS) {
-        /* Removes readers of processes that have died. They would keep old pages in use for ever.
-         */
+        /* Removes the readers of dead processes. They would keep old pages in use for ever. */
         int dead;
         rc = mdb_reader_check(env->mdb, &dead);
     }
@@ -177,7 +176,7 @@ static int open_mdb(struct env *env, const char *path)
 
 static int check_free_list(struct env *env, uint64_t present, uint64_t *missing)
 {
-    MDB_txn *txn; /* Another process may be writing, so keep a snapshot open. */
+    MDB_txn *txn; /* Keeps the pages unchanged, in case another process is writing. */
     int status = status_from_mdb(mdb_txn_begin(env->mdb, NULL, MDB_RDONLY, &txn));
     if (status == STATUS_OK) {
         status = free_list_check(&env->free_list, mdb_txn_id(txn), present, missing);
@@ -417,7 +416,7 @@ static bool may_write(struct txn *txn, size_t size)
     return txn->status == STATUS_OK;
 }
 
-/* Returns the place of the kept cursor for this table and region, or NULL if it keeps none. */
+/* Returns the slot in txn->kept for this table's cached cursor, or NULL if it has no slot. */
 static MDB_cursor **kept_for(struct txn *txn, struct env_table table)
 {
     assert(table.region < ENV_REGIONS);
@@ -435,7 +434,7 @@ static void put(
     if (may_write(txn, value->mv_size)) {
         MDB_val k = val_of(key);
         MDB_cursor **kept = kept_for(txn, table);
-        /* A cursor that has reached the end would append to the page that it is on. */
+        /* MDB_APPEND avoids the cached cursor, which could append to the wrong page. */
         int rc = kept != NULL && *kept != NULL && (flags & MDB_APPEND) == 0
             ? mdb_cursor_put(*kept, &k, value, flags)
             : mdb_put(txn->mdb, table.dbi, &k, value, flags);

@@ -50,27 +50,26 @@ struct txn;
 struct env {
     MDB_env *mdb;
     struct env_options options;
-    struct reserve reserve; /* Used if options.ahead is not 0. */
+    struct reserve reserve; /* Disk space allocated in advance, if options.ahead is not 0. */
     size_t page_size;
     struct free_list free_list; /* It also holds the path of the database's directory. */
     bool is_free_list_damaged;  /* txn_begin_write() fails with STATUS_CORRUPT. */
     uint64_t last_commit;       /* The number of this process's last commit. 0: none. */
-    /* Is called for each new transaction before its caller gets it, and may make it fail. May be
-     * NULL. `progress` is what the guard's owner had stored here before the transaction began. */
+    /* May be NULL. It is called for each new transaction before the caller gets it, and may make it
+     * fail. `progress` is the value that the field `progress` had before the transaction began. */
     void (*guard)(void *arg, struct txn *txn, uint64_t progress);
     void *guard_arg;
     _Atomic uint64_t progress;
 };
 
-/* A named table of an environment. */
 struct env_table {
     MDB_dbi dbi;
-    /* Code that works at several places of a table in turn gives each place a number below
-     * ENV_REGIONS. Each then has its own cursor in txn.kept. This changes only the speed. */
+    /* Selects one of the table's ENV_REGIONS cached cursors (txn.kept). Code that alternates
+     * between several key ranges gives each range its own number. This changes only the speed. */
     unsigned region;
 };
 
-/* The tables that are opened first keep their cursors. Later ones begin each search at the root. */
+/* Only the first ENV_TABLES_KEPT tables cache cursors. Others begin each search at the root. */
 enum { ENV_TABLES_KEPT = 8, ENV_REGIONS = 4 };
 
 struct txn {
@@ -78,7 +77,7 @@ struct txn {
     MDB_txn *mdb;
     bool writes;
     int status;     /* The first failure, or STATUS_OK. */
-    bool glances;   /* False at first. journal/facts/checked.c sets it to skip checksums. */
+    bool glances;   /* Read facts without verifying checksums. journal/facts/checked.c sets it. */
     uint64_t used;  /* The value of env_used() when the write transaction began. */
     uint64_t takes; /* The most bytes by which its changes may extend the file. */
     /* The cursor that was used last in each table and region, or NULL. The next search is usually
@@ -128,7 +127,6 @@ void txn_put(struct txn *txn, struct env_table table, struct bytes key, struct b
 uint8_t *txn_put_room(struct txn *txn, struct env_table table, struct bytes key, size_t size);
 /* Deletes the row with this key. Does nothing if there is no such key. */
 void txn_delete(struct txn *txn, struct env_table table, struct bytes key);
-/* Deletes all rows of the table. */
 void txn_clear(struct txn *txn, struct env_table table);
 
 /* Finds the value of a key. Returns false if there is no such key, or txn failed. *value points

@@ -175,8 +175,8 @@ static int check_vacant(const char *dir, struct error *err)
 
 static bool is_expected(const char *name, const char *also)
 {
-    /* `files` may be a disk of its own. The node removes the copies there that its log lacks. The
-     * access log (`reads`) outlives any log. */
+    /* What a new data directory may already hold. `files` may be a mounted disk; the node removes
+     * the files there that its log lacks. The access log `reads` outlives any log. */
     static const char *const expected[] = {".", "..", "lock", "lost+found", "tls", "state.new",
         "log", "orders", "files", "reads", FOUNDING_READ_ONLY_FILE};
     for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {

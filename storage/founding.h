@@ -88,7 +88,7 @@ int founding_membership(const struct founding *founding, uint8_t **payload, size
 
 /* ---- a directory with a log of its own, such as that of a backup ---- */
 
-/* The state of a founding in steps: founding_begin(), log_write() to site.log, founding_end(). */
+/* A data directory being made, by founding_begin(), log_write() to site.log and founding_end(). */
 struct founding_site {
     const char *dir;
     char log_path[DIRECTORY_PATH_SIZE], state_path[DIRECTORY_PATH_SIZE];
@@ -96,8 +96,8 @@ struct founding_site {
     struct log log;
 };
 
-/* Begins a founding in steps. Fails as founding_install() does, and then leaves nothing. identity
- * is as for founding_join(). dir is borrowed. site must not move. */
+/* Begins to make a data directory. identity names the cluster, epoch, node and group. Fails as
+ * founding_install() does, and then leaves nothing. dir is borrowed. site must not move. */
 int founding_begin(struct founding_site *site, const char *dir,
     const struct state_identity *identity, uint64_t term, size_t map_size, struct error *err);
 /* Installs the file `state`, after which a node may run here. After a failure nothing is left. */

@@ -25,9 +25,9 @@ enum {
 struct walk {
     struct pages_file file;
     struct pages_meta meta;
-    uint8_t *named;  /* A bit for each page. NULL: only the checksum is wanted. */
-    uint64_t newest; /* The last key. */
-    uint64_t floor;  /* The least value that a branch page allows for the next key. */
+    uint8_t *named;  /* A bit for each page seen so far. NULL: only the checksum is wanted. */
+    uint64_t newest; /* The last key that was read: a transaction's number. */
+    uint64_t floor;  /* The next key must be at least this, according to its branch page. */
     uint32_t sum;
     uint64_t from, beyond;
     bool lacks_memory;
@@ -186,8 +186,8 @@ void free_list_close(struct free_list *list)
     }
 }
 
-/* A database that went back or was made anew will reach the transaction number in free.sum again,
- * with another list. So a free.sum that is ahead of the database is removed for good. */
+/* Returns false if the checksum in free.sum shows damage. A free.sum from a later transaction is
+ * emptied: a database that went back or is new will reach that number again, with another list. */
 static bool fits_note(const struct free_list *list, const struct walk *walk)
 {
     uint8_t found[NOTE_SIZE];
@@ -209,8 +209,8 @@ static bool fits_note(const struct free_list *list, const struct walk *walk)
 
 /* ---- checking ---- */
 
-/* Each transaction but the first frees pages under its own number. So a list whose last key is
- * lower is stale, unless the number in the meta page has a flipped bit, which the log survives. */
+/* Whether the free list's last key is the last transaction's number, as it is after all but the
+ * first. One flipped bit in the meta page's number is accepted, because the log survives that. */
 static bool is_current(const struct walk *walk, uint64_t txn)
 {
     struct pages_meta other;

@@ -34,7 +34,7 @@
  * the write-ahead file. */
 struct log_found {
     uint32_t group;
-    uint64_t frame;         /* The number of the frame's first block. 0: the database. */
+    uint64_t frame; /* The first block of its frame in the write-ahead file. 0: the database. */
     uint64_t truncate_from; /* The change removes the records from this index on. 0: none. */
     uint64_t first, last;   /* Indexes of the records. last < first: none. */
     uint64_t committed;
@@ -61,13 +61,13 @@ struct log_files {
     bool no_flush;
     void (*found)(void *arg, const struct log_found *found);
     void *found_arg;
-    bool recovered;     /* The frames that LMDB lacks are in memory. */
-    unsigned fills_due; /* How many more fills of LMDB must come before a frame may be written. */
-    uint64_t filled;    /* LMDB has all frames before this number. */
-    size_t waiting;     /* About how many bytes LMDB needs for the frames that it lacks. */
+    bool recovered;     /* The write-ahead frames that are not in LMDB were read into memory. */
+    unsigned fills_due; /* LMDB commits still needed before a write-ahead frame may be written. */
+    uint64_t filled;    /* LMDB holds the data of all write-ahead frames before this number. */
+    size_t waiting;     /* About how many bytes of the write-ahead file are not yet in LMDB. */
     size_t group_count;
     struct log_group *groups[LOG_GROUPS_MAX];
-    _Atomic uint64_t scrubbed; /* See log_scrubbed(). */
+    _Atomic uint64_t scrubbed; /* Texts erased up to this index are gone: see log_scrubbed(). */
     pthread_mutex_t lock;      /* Protects what readers see of the groups. */
 };
 
@@ -89,8 +89,8 @@ struct log_options {
     void *found_arg;
     bool no_flush; /* For a temporary log: a power cut may lose everything. */
     /* For tests. */
-    const struct file_io *ahead_io;          /* Replaces the write-ahead file. */
-    int (*fault)(void *arg, enum env_op op); /* As in struct env_options. */
+    const struct file_io *ahead_io;          /* Is used in place of the real write-ahead file. */
+    int (*fault)(void *arg, enum env_op op); /* Injects failures: see struct env_options. */
     void *fault_arg;
 };
 
@@ -132,9 +132,10 @@ uint64_t log_bad_copies(const struct log *log);
  * be only in the page cache: the node would act on it, and a power cut would lose it. So call this
  * before the node acts on the log. Fails as log_write() does. */
 int log_renew(struct log *log);
-/* log_renew() for a node's start. An uncertain end is noted first, by state_begin_uncertainty().
- * Then the database is filled, and then the garbage is blanked. So wherever the process ends, the
- * next start finds the uncertainty in one of the two files. */
+/* Like log_renew(), for a node's start. If the log may have lost its last batch, that is first
+ * noted in `state`. Only then is the database written, and the garbage in the write-ahead file
+ * overwritten. So after a crash at any point, one of the two files still shows the possible
+ * loss. */
 int log_resume(struct log *log, struct state *state);
 
 /* Renames the directory of a closed database, so that a new one can be made in its place and the
@@ -157,7 +158,7 @@ struct log_bounds {
     uint64_t last_term;
     uint64_t committed;
     uint64_t membership_index; /* Index of the newest committed membership. 0: none. */
-    int64_t last_stamp_ms;     /* The latest recorded_at that was ever in the log. */
+    int64_t last_stamp_ms; /* The latest timestamp (recorded_at) of any entry ever in the log. */
     /* The newest term in which records were written or removed. It may be newer than last_term. 0:
      * only an older version has written. */
     uint64_t write_term;
@@ -171,13 +172,13 @@ struct log_write {
     const struct record *records;
     size_t count;
     uint64_t committed;        /* Ignored if it is less than the present value. */
-    uint64_t membership_index; /* Ignored if less than the present value. */
-    int64_t last_stamp_ms;     /* Ignored if less than the present value. */
-    uint64_t write_term;       /* Ignored if less than the present value. */
+    uint64_t membership_index; /* Raises that field of log_bounds. Ignored if lower. */
+    int64_t last_stamp_ms;     /* Raises that field of log_bounds. Ignored if lower. */
+    uint64_t write_term;       /* Raises that field of log_bounds. Ignored if lower. */
 };
 
-/* The maximum size on disk of the records of one batch. This is half of what the reserve
- * guarantees: pages are not full, and the tree above them takes space too. */
+/* The maximum size on disk of the records of one batch. It is half of the disk space that is surely
+ * allocated in advance, because pages are not full, and branch pages take space too. */
 enum { LOG_BATCH_BYTES = RESERVE_AHEAD / 4 };
 
 /* Changes that are written together and flushed once. */
@@ -211,7 +212,7 @@ uint64_t log_repaired(const struct log *log);
 
 /* ---- reading ---- */
 
-/* A log at one moment. LMDB has the records before `first`, and memory has the others. */
+/* A snapshot of a log. Records before the index `first` are in LMDB, the others in memory. */
 struct log_view {
     uint64_t first;
     struct log_tail *tail; /* The records in memory. NULL: there are none. */

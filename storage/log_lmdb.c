@@ -81,7 +81,7 @@ static void put_bounds(struct txn *txn, const struct log *log, const struct log_
 {
     assert(are_sound(bounds));
 
-    /* The new format says that there is a write-ahead file. */
+    /* Write the newer format only if there is a write-ahead file: older versions refuse it. */
     bool is_new = write_ahead_is_open(&log->files->ahead);
     uint8_t value[SIZE];
     size_t size = is_new ? SIZE : SIZE_OLD;
@@ -121,7 +121,7 @@ static int decode(const struct log *log, struct bytes value, struct log_bounds *
         .last_stamp_ms = (int64_t)get_u64_le(at + AT_STAMP),
         .write_term = format == FORMAT ? get_u64_le(at + AT_WRITE_TERM) : 0,
     };
-    /* The new format is valid only if the start has found the row of the next frame. */
+    /* The newer format needs the row with the next write-ahead frame (0: it is missing). */
     if (format == FORMAT && log->files->filled == 0) {
         return STATUS_CORRUPT;
     }
@@ -196,7 +196,7 @@ static struct bytes repaired_key(const struct log *log, uint64_t index, struct r
     return bytes_of(key->data, sizeof key->data);
 }
 
-/* Usually no record is repaired. The table `bounds` then has a row for each group, and one more. */
+/* The table `bounds` has a row for each group and one more. All other rows are repaired records. */
 uint64_t log_count_repaired(struct txn *txn, const struct log *log)
 {
     uint64_t rows = txn_count(txn, log->files->bounds);
@@ -251,7 +251,8 @@ int log_repair(const struct log *log, const struct record *records, size_t count
     }
     bool fits = txn.status == STATUS_OK;
     int status = txn_commit(&txn);
-    return fits && status == STATUS_FULL ? STATUS_IO : status; /* As in log_fill(). */
+    /* If the disk became full during the commit, it is unknown what was written. */
+    return fits && status == STATUS_FULL ? STATUS_IO : status;
 }
 
 /* ---- loading a log ---- */

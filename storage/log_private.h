@@ -9,13 +9,13 @@
 
 enum {
     LOG_KEY_SIZE = 8,
-    LOG_FILLS_AT_START = 2, /* See log_settle(). */
+    LOG_FILLS_AT_START = 2, /* Commits to LMDB at a start: one for each of its two meta pages. */
 };
 
 struct log_group {
     struct log log;
-    struct log_view flushed; /* What readers see. log_files.lock protects it. */
-    struct log_view staged;  /* `flushed` plus the batch being written. For the writer. */
+    struct log_view flushed; /* The log as readers see it. log_files.lock protects it. */
+    struct log_view staged;  /* The log as the writer sees it: with the current batch. */
     uint64_t changed_from;   /* `flushed` and `staged` differ from this index on. */
     bool is_new;             /* LMDB has no data of this group yet. */
     bool is_repaired; /* A record was repaired since the log was opened. Under log_files.lock. */
@@ -43,8 +43,8 @@ int log_load(struct log_group *group, struct error *err);
 bool log_find_next(
     struct txn *txn, const struct log_files *files, uint64_t *next, unsigned *copies);
 
-/* Commits all staged changes to LMDB, with `next` as the next frame. The records are released from
- * memory by log_publish(). STATUS_MAP_FULL: nothing was written. */
+/* Commits all changes in memory to LMDB, and stores `next` as the first write-ahead frame that LMDB
+ * lacks. log_publish() later frees the records. STATUS_MAP_FULL: nothing was written. */
 int log_fill(struct log_files *files, uint64_t next);
 
 /* ---- log_stage.c ---- */
@@ -83,9 +83,9 @@ void log_file_path(const struct log_files *files, const char *name, char path[DI
 
 /* ---- log_scrubbed.c ---- */
 
-/* Reads the scrubbed index. A scrubbed index above `committed`, or with a later frame than the
- * database names, was left by another database: it counts as 0, and log_settle() deletes it before
- * the log can grow up to it. */
+/* Reads the index up to which erased texts are gone from the log. If it is above `committed`, or
+ * its file names a later frame than the database does, another database has left it. It then counts
+ * as 0, and log_settle() deletes it before the log can grow up to it. */
 void log_scrubbed_load(struct log_files *files, uint64_t committed);
 /* Writes the scrubbed index where there is none yet. Flushes the file, but not its directory. */
 int log_scrubbed_write(const struct log_files *files, uint64_t index, uint64_t frame);
@@ -105,8 +105,8 @@ size_t log_room(const struct log_write *write);
  * log_batch_begin() does. */
 int log_settle(struct log_files *files);
 
-/* Gives files that were opened with no_ahead an empty write-ahead file, whose next frame has this
- * number, and commits all that is staged to both meta pages. */
+/* For a log opened with no_ahead: makes an empty write-ahead file whose next frame is `next`, and
+ * commits all changes in memory to LMDB, so that both of its meta pages have them. */
 int log_begin_ahead(struct log_files *files, uint64_t next);
 
 #endif

@@ -11,7 +11,7 @@ void log_reader_open(struct log_reader *reader, const struct log *log)
 {
     struct log_files *files = log->files;
     *reader = (struct log_reader){.log = log};
-    /* Take the view and the transaction under one lock, or LMDB could be filled in between. */
+    /* Take both snapshots under one lock, or records could move from memory to LMDB in between. */
     (void)pthread_mutex_lock(&files->lock);
     reader->view = log->state->flushed;
     log_tail_ref(reader->view.tail);

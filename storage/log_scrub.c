@@ -59,7 +59,7 @@ int log_scrub_clear(const char *path, struct error *err)
 
 /* ---- before the copy ---- */
 
-/* Refuses a symbolic link: a rename would replace only the link, and its target keeps the texts. */
+/* Refuses a symbolic link: renaming over it would leave the erased texts in the link's target. */
 static int check_file(const struct log_files *files, const char *name, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -74,7 +74,8 @@ static int check_file(const struct log_files *files, const char *name, struct er
         path);
 }
 
-/* The copy must not fill a disk that others write to. An erased record may be a little larger. */
+/* Checks that a copy of the log will not fill the disk, which others write to as well. An erased
+ * record may be a little larger than the original. */
 static int check_room(const struct log *log, const char *path, struct error *err)
 {
     const uint64_t size = log_size(log);
@@ -89,7 +90,7 @@ static int check_room(const struct log *log, const char *path, struct error *err
         needed / MEGABYTE + 1, path, available / MEGABYTE);
 }
 
-/* Afterwards both meta pages of LMDB have all records, and no frame is needed any more. */
+/* Moves all records into LMDB, under both meta pages, so the write-ahead file is not needed. */
 static int settle(struct log *log, struct error *err)
 {
     struct log_files *files = log->files;
@@ -120,7 +121,7 @@ static int refuse_write(const struct copy *copy, int status, struct error *err)
         err, status, "cannot write the copy of the log in %s: %s", copy->path, status_text(status));
 }
 
-/* A new copy has no write-ahead file at first, so each record is written only once. */
+/* Opens the copy. A new one has no write-ahead file, so that each record is written only once. */
 static int open_copy(struct copy *copy, bool is_new, struct error *err)
 {
     const struct log_files *old = copy->old->files;
@@ -139,7 +140,7 @@ static int open_copy(struct copy *copy, bool is_new, struct error *err)
     if (status == STATUS_OK) {
         status = log_open(&copy->log, &copy->files, copy->old->group, &why);
     }
-    /* `why` is not passed on: its advice is for a damaged log, and here the log is whole. */
+    /* The message in `why` is dropped: it would call the log damaged, but only the copy failed. */
     return status == STATUS_OK ? STATUS_OK : refuse_write(copy, status, err);
 }
 
@@ -278,7 +279,7 @@ int log_scrub_copy(struct log *log, const struct log_scrub *scrub, struct error 
         status = check_copy(&copy, err);
     }
     if (status != STATUS_OK) {
-        (void)log_scrub_clear(path, NULL); /* The next start tries again. */
+        (void)log_scrub_clear(path, NULL); /* If this fails, the next start removes the copy. */
     }
     return status;
 }

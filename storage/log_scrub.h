@@ -19,9 +19,9 @@
 #define LOG_SCRUB_FOLDER "new"
 
 struct log_scrub {
-    /* The new scrubbed index. The log must know it as committed, or the copy fails with
-     * STATUS_PRECONDITION: a leader could otherwise send the records before it again, with their
-     * texts. */
+    /* The copy lacks the texts erased up to this index. The log must know it as committed, or the
+     * copy fails with STATUS_PRECONDITION: a leader could otherwise send the records before it
+     * again, with their texts. */
     uint64_t scrubbed;
     /* Is called for each record, in order, and may give it another kind and payload. That payload
      * is borrowed until the next call. A failure ends the copy. */
@@ -41,9 +41,9 @@ int log_scrub_copy(struct log *log, const struct log_scrub *scrub, struct error 
  * but may have its old scrubbed index. */
 int log_scrub_install(const char *path, struct error *err);
 
-/* Sets the scrubbed index of an open log whose files have never held the texts erased up to that
- * erasure record. Any thread may call it. STATUS_PRECONDITION: a record was repaired, or the log
- * does not know the erasure record as committed. */
+/* Notes that an open log is clean up to this erasure record, because its files never held the
+ * erased texts. Any thread may call it. STATUS_PRECONDITION: a record was repaired, or the log does
+ * not know the erasure record as committed. */
 int log_scrub_note_clean(const struct log *log, uint64_t erasure_record);
 
 /* Deletes what an interrupted scrub has left in this directory. */

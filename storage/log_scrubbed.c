@@ -71,8 +71,8 @@ int log_scrubbed_delete(struct log_files *files)
     return directory_sync_parent(path);
 }
 
-/* Earlier states of this database were clean too, so the file names the frame 0. A repair waits for
- * the lock, and then deletes the file. Readers wait for this one flush too. */
+/* The file gets frame 0, since earlier states of this database had no erased texts either. The lock
+ * is held during its flush: readers wait, and a repair deletes the file only afterwards. */
 int log_scrub_note_clean(const struct log *log, uint64_t erasure_record)
 {
     struct log_files *files = log->files;

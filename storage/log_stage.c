@@ -6,7 +6,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* In items. LMDB is usually filled before there are more, so that no tail has to be copied. */
+/* Records that fit into a tail. They usually move to LMDB before it is full and must be copied. */
 enum { TAIL_ROOM = 4096 };
 
 const struct log_item *log_item_at(const struct log_view *view, uint64_t index)
@@ -58,7 +58,7 @@ static int find_term(const struct log_group *group, uint64_t index, uint64_t *te
     return reader.txn.status;
 }
 
-/* Readers may use the records in `flushed`, so they are not removed from a tail shared with it. */
+/* Removes the records from index `from` on. If readers share them in memory, it works on a copy. */
 static int truncate(struct log_group *group, uint64_t from)
 {
     struct log_view *view = &group->staged;

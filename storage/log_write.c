@@ -4,11 +4,11 @@
 #include <assert.h>
 
 enum {
-    /* LMDB is filled when it lacks this many bytes. That is rare, and delays a write little. */
+    /* Records move to LMDB when this many bytes wait. That is rare, and delays a write little. */
     FILL_BYTES = 1 << 20,
     /* LMDB also writes the pages above those with records, and the list of free pages. */
     FILL_MORE = 256 << 10,
-    /* A frame is larger than its records by less than this. */
+    /* An upper bound for what a write-ahead frame needs in addition to its records. */
     FRAME_MORE = 4 << 10,
 };
 
@@ -90,7 +90,7 @@ int log_settle(struct log_files *files)
         status = write_ahead_blank(&files->ahead);
     }
     if (status != STATUS_OK) {
-        files->fills_due = LOG_FILLS_AT_START; /* The next attempt skips frame numbers again. */
+        files->fills_due = LOG_FILLS_AT_START; /* So the next write calls this again. */
     }
     return status;
 }
@@ -124,9 +124,9 @@ int log_resume(struct log *log, struct state *state)
 
 /* ---- batches ---- */
 
-/* The frames that LMDB lacks take at most half of the ring. So the frames in the other half are
- * still there if LMDB goes back by one transaction. LMDB is filled when it lacks a quarter, and a
- * new frame takes at most another quarter. A single change may take half, after LMDB was filled. */
+/* A quarter of the write-ahead ring. Frames go to LMDB when they fill a quarter, and a new frame
+ * takes at most another; a single change may take half, if none waits. So the older half is still
+ * there if LMDB goes back by one transaction. */
 static uint64_t quarter(const struct log_files *files)
 {
     return files->ahead.blocks / WRITE_AHEAD_COPIES / 4;
@@ -155,7 +155,7 @@ int log_batch_begin(struct log_batch *batch, struct log_files *files)
     return much ? fill(files) : STATUS_OK;
 }
 
-/* Makes space in the ring for the first change of a batch, by filling LMDB if necessary. */
+/* Makes room in the write-ahead ring for a batch's first change, by moving frames to LMDB. */
 static int make_space(struct log_files *files, size_t room)
 {
     if (!write_ahead_is_open(&files->ahead) || frame_blocks(room) <= quarter(files)) {
@@ -183,7 +183,7 @@ bool log_batch_add(struct log_batch *batch, const struct log *log, const struct 
     return true;
 }
 
-/* Whether LMDB will have space for all frames that it lacks. Only then may a frame be written. */
+/* Whether LMDB has room for the waiting frames and `more` bytes. Only then is a frame written. */
 static bool has_room(struct log_files *files, size_t more)
 {
     uint64_t room = 2 * (uint64_t)(files->waiting + more) + FILL_MORE;

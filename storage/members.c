@@ -53,8 +53,8 @@ bool members_was_removed(const Zhurnal__Peer__V1__Membership *membership, uint64
     return false;
 }
 
-/* Checks the address. Only the replaced node may have the same one: the new node runs on its
- * machine, or the replaced node has moved too. */
+/* Checks that the address is valid and unused. Only the node being replaced may have the same one:
+ * the new node runs on its machine, or the replaced node has moved too. */
 static int check_address(
     const Zhurnal__Peer__V1__Membership *m, const struct members_change *change, struct error *err)
 {
@@ -141,7 +141,7 @@ static int add(struct draft *draft, const struct members_change *change, struct 
         return error_set(err, STATUS_PRECONDITION,
             "there are %d members, and no more are possible: remove one first", MEMBERS_MAX);
     }
-    /* A voter that was waiting to replace the same node no longer replaces it. */
+    /* The new node replaces change->replaces, so no other member does so any more. */
     forget_replacement(m, change->replaces);
     Zhurnal__Peer__V1__Member *added = &draft->copies[m->n_members];
     zhurnal__peer__v1__member__init(added);
@@ -185,7 +185,7 @@ static bool may_drop(
     return member->role != VOTER || count_voters(m) > MEMBERS_VOTERS_MIN;
 }
 
-/* Removes a member. A standby that never voted has promised nothing, so its id may be reused. */
+/* Removes member i. Its id is barred from reuse, unless it was still joining and never voted. */
 static int drop(struct draft *draft, size_t i, struct error *err)
 {
     Zhurnal__Peer__V1__Membership *m = &draft->next;
@@ -231,7 +231,7 @@ static int begin(
         return error_set(err, STATUS_CORRUPT, "the present membership cannot be read");
     }
     draft->next = *present;
-    draft->next.level = 0;         /* Only index 1 has this field. */
+    draft->next.level = 0;         /* Only the log's first record has a feature level. */
     draft->next.certain_index = 0; /* Only the first record of an epoch has this field. */
     draft->next.members = draft->members;
     for (size_t i = 0; i < MEMBERS_MAX; i++) {

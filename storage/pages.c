@@ -157,7 +157,7 @@ static void want(struct ahead *ahead, uint64_t leaf)
     ahead->count++;
 }
 
-/* `room` is a buffer with one page for each level of branches. */
+/* Requests the wanted leaves below this page. `room` holds one page for each level of branches. */
 // NOLINTNEXTLINE(misc-no-recursion): as deep as the tree, at most PAGES_DEPTH_MAX
 static void descend(struct ahead *ahead, uint64_t number, unsigned depth, uint8_t *room)
 {

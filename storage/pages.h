@@ -61,7 +61,7 @@ struct page_node {
 /* Gets a node of the page. Returns false if the node does not fit into the page. */
 bool page_node(const struct page *page, size_t index, struct page_node *node);
 
-/* Returns the number of pages in the run that this head begins, or 0 if it is no such head. */
+/* Returns how many pages a large value takes, given its first page's header. 0: it is none. */
 uint64_t page_run(const uint8_t head[PAGES_HEAD], uint64_t number);
 
 /* Asks the kernel to read the leaves with the keys from `from` up to `to`, and does not wait for

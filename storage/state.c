@@ -41,7 +41,7 @@ static uint64_t slot_of(uint64_t sequence)
     return (sequence - 1) % STATE_SLOTS;
 }
 
-/* Returns the oldest format that fits the state, so only versions that would misread it refuse. */
+/* Returns the oldest format that can hold the state, so that older versions read it if they can. */
 static uint32_t format_of(const struct state *state)
 {
     if (state->is_uncertain) {
@@ -140,7 +140,7 @@ int state_load(struct state *state, const struct file_io *io)
         }
         status = decode_slot(slot, i, state);
         if (status == STATUS_UNIMPLEMENTED) {
-            return status; /* Do not use the other slot: it may hold an older promise. */
+            return status; /* A newer version wrote it. The other slot may have an older vote. */
         }
         if (status == STATUS_OK && state->sequence > newest.sequence) {
             newest = *state;
@@ -175,7 +175,7 @@ int state_begin_epoch(struct state *state, uint64_t epoch, uint64_t term)
     state->identity.epoch = epoch;
     state->term = term;
     state->vote = 0;
-    state->loss = STATE_WHOLE; /* The members that have the lost data are not in this epoch. */
+    state->loss = STATE_WHOLE; /* No member of the new epoch could restore the lost data. */
     return write_slots(state);
 }
 
@@ -298,7 +298,7 @@ int state_open(struct state *state, const char *path, struct error *err)
     struct file_io io = file_io_of(&fd);
     int status = state_load(state, &io);
     if (status == STATUS_OK) {
-        /* The last process may have been killed before it flushed the name. */
+        /* Flush the directory: the last process may have been killed before it did so. */
         status = directory_sync_parent(path);
     }
     state->fd = fd;

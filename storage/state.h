@@ -57,7 +57,7 @@ struct state_identity {
 /* What a node knows that it has lost. It takes no part in Raft until other members restore that. */
 enum state_loss {
     STATE_WHOLE = 0,
-    STATE_LOG_LOST = 1,      /* Flushed entries are missing. */
+    STATE_LOG_LOST = 1,      /* The log lacks entries that were already flushed to it. */
     STATE_PROMISES_LOST = 2, /* Terms and votes: `state` is gone, or an old copy was put back. */
     STATE_LOG_DAMAGED = 4,   /* The damaged log must still be set aside. */
 };
@@ -67,10 +67,10 @@ struct state {
     int fd; /* The file that state_open() has opened, or -1 with another io. */
     struct state_identity identity;
     uint64_t term;
-    uint64_t vote;     /* The node that got the vote in this term. 0: none. */
-    unsigned loss;     /* A combination of the bits of enum state_loss. */
-    bool is_uncertain; /* The log may have lost its last frame. Only state_end_uncertainty() clears
-                          it. */
+    uint64_t vote; /* The node that got the vote in this term. 0: none. */
+    unsigned loss; /* A combination of the bits of enum state_loss. */
+    /* The log may have lost its last write. Only state_end_uncertainty() clears this. */
+    bool is_uncertain;
     uint64_t sequence;
 };
 

@@ -24,10 +24,10 @@ enum {
     AT_BOOT_ID = 36,
     AT_CRC = AT_BOOT_ID + VIEWS_BOOT_ID_SIZE,
     STAMP_SIZE = AT_CRC + 4,
-    /* The row of the table `stamp` begins with the index. */
+    /* The row in the table `stamp`: the applied log index, then its transaction's number. */
     ROW_AT_TXN = 8,
     ROW_SIZE = 16,
-    /* The log's flushes share the disk, and wait for at most this many bytes of the views. */
+    /* Views go to disk in pieces of this size, so that a log flush waits for one piece at most. */
     WRITE_BACK_STEP = 16 << 20,
 };
 
@@ -46,7 +46,7 @@ struct stamp {
 
 /* ---- the stamp ---- */
 
-/* Computes the stamp that the present database file must have. False: there is no such file. */
+/* Computes what the file `stamp` must say about the present database. False: there is none. */
 static bool identify(const struct views *views, struct stamp *stamp)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -118,7 +118,7 @@ static int write_file(const char *path, const uint8_t *data, size_t size)
     return status;
 }
 
-/* Replaces the stamp in one step, and flushes it. */
+/* Replaces the file `stamp` atomically, and flushes it. `clean`: the views survive a power cut. */
 static int write_stamp(struct views *views, bool clean)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -139,7 +139,7 @@ static int write_stamp(struct views *views, bool clean)
         status = STATUS_IO;
     }
     if (status == STATUS_OK) {
-        views->may_be_clean |= clean; /* The disk may have either stamp, if the flush fails. */
+        views->may_be_clean |= clean; /* If the flush fails, either file may be on disk. */
         status = directory_sync(views->path);
     }
     if (status == STATUS_OK) {
@@ -156,7 +156,7 @@ static const char *why_untrusted(struct views *views, const struct stamp *now)
     if (!read_stamp(views, &found)) {
         bool were_damaged = directory_join(path, views->path, "stamp.damaged") == STATUS_OK &&
             access(path, F_OK) == 0;
-        /* The stamp is also missing after a kill while the views were opened. */
+        /* The file `stamp` is also missing if the process was killed while opening the views. */
         return were_damaged ? DAMAGED : "they were left in an unknown state";
     }
     if (found.device != now->device || found.inode != now->inode) {
@@ -297,8 +297,8 @@ static int rename_stamp(
         : error_set(err, STATUS_IO, "cannot rename %s: %s", here, strerrordesc_np(errno));
 }
 
-/* A process may have been killed after it removed the clean flag, and before it flushed that. Then
- * the clean flag is still on the disk. */
+/* Renames the file `stamp` back, and flushes the directory. A killed process may have removed the
+ * file's clean flag without a flush, and the disk would then still have the flag. */
 static int put_stamp_back(const struct views *views, struct error *err)
 {
     int status = rename_stamp(views, "stamp.aside", "stamp", err);
@@ -308,8 +308,8 @@ static int put_stamp_back(const struct views *views, struct error *err)
               strerrordesc_np(errno));
 }
 
-/* Renames the stamp while the database is opened: see views.h. After a power cut in between the
- * views are only rebuilt. */
+/* Opens the database while its file `stamp` is renamed away. If damage crashes LMDB, or the power
+ * fails, the next start finds no such file and rebuilds the views. */
 static int open_trusted(
     struct views *views, const struct views_options *options, uint64_t *index, struct error *err)
 {
@@ -355,7 +355,7 @@ int views_open(struct views *views, const char *path, const struct views_options
     if (identify(views, &now) && (views->why_dropped = why_untrusted(views, &now)) == NULL) {
         status = open_trusted(views, options, index, err);
         views->why_dropped = status == STATUS_CORRUPT ? DAMAGED : NULL;
-        if (status == STATUS_OK && *index == 0) { /* A stale page may make views look empty. */
+        if (status == STATUS_OK && *index == 0) { /* Rebuild: damage may make views look empty. */
             env_close(&views->env);
             status = STATUS_CORRUPT;
         }
@@ -366,7 +366,7 @@ int views_open(struct views *views, const char *path, const struct views_options
     if (status != STATUS_OK) {
         return status;
     }
-    /* An empty database needs a stamp before the caller makes its tables. */
+    /* A new database needs its file `stamp` before the caller makes its tables. */
     if (*index == 0) {
         status = write_stamp(views, false);
     }
@@ -380,20 +380,20 @@ int views_open(struct views *views, const char *path, const struct views_options
 
 /* ---- flushed and unflushed views ---- */
 
-/* The caller holds the lock, as for the next two functions. */
+/* Makes the next start drop the views. This and the next two functions need the lock held. */
 static void distrust(struct views *views)
 {
     char path[DIRECTORY_PATH_SIZE];
     views->is_distrusted = true;
     atomic_store(&views->is_flushed, false);
-    /* If the rename fails on a full disk, the stamp is deleted, and only the reason is lost. */
+    /* If a full disk stops the rename, delete the file. That loses only the reason for the drop. */
     if (rename_stamp(views, "stamp", "stamp.damaged", NULL) == STATUS_OK ||
         (directory_join(path, views->path, "stamp") == STATUS_OK && unlink(path) == 0)) {
         (void)directory_sync(views->path);
     }
 }
 
-/* `flushed` is the status of the earlier flushes. */
+/* Makes the views survive a power cut. `flushed` is the status of the caller's earlier flushes. */
 static int become_flushed(struct views *views, int flushed)
 {
     if (flushed != STATUS_OK || env_sync(&views->env) != STATUS_OK) {
@@ -403,14 +403,14 @@ static int become_flushed(struct views *views, int flushed)
     /* A clean flag that was found at the start is on the disk. It need not be written again. */
     bool has_clean_flag = views->may_be_clean && !views->flushes && !views->is_distrusted;
     int status = has_clean_flag ? STATUS_OK : write_stamp(views, true);
-    /* The lock prevents commits meanwhile, so LMDB's flushes can be turned on as late as this. */
+    /* Make LMDB flush each commit. Doing so this late is safe, as the lock has held up commits. */
     views->flushes = views->may_be_clean;
     env_flush_commits(&views->env, views->flushes);
     atomic_store(&views->is_flushed, status == STATUS_OK);
     return status;
 }
 
-/* If the clean flag cannot be removed, as on a full disk, LMDB goes on flushing. */
+/* Stops flushing each commit, unless the file `stamp` cannot be changed, as on a full disk. */
 static int become_unflushed(struct views *views)
 {
     atomic_store(&views->is_flushed, false);
@@ -489,7 +489,7 @@ void views_close(struct views *views, bool broken)
     if (broken) {
         distrust(views);
     } else if (!views_are_flushed(views)) {
-        /* If the disk has no space for the stamp, the views are rebuilt after the next boot. */
+        /* If a full disk stops this, the views are only rebuilt after the next boot. */
         (void)become_flushed(views, STATUS_OK);
     }
     pthread_mutex_unlock(&views->lock);

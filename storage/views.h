@@ -46,13 +46,14 @@ enum {
     VIEWS_BOOT_ID_SIZE = 40,
     VIEWS_AHEAD = 32 << 20, /* Disk space that is kept allocated after the database's end. */
     VIEWS_LITTLE_ROOM = 1 << 30,
-    VIEWS_SCAN_ROOM = 4 << 20, /* In txn.takes: about forty usual entries. */
+    /* What may be written during a scan if space is short, in txn.takes: about forty entries. */
+    VIEWS_SCAN_ROOM = 4 << 20,
 };
 
 /* The read transaction of a background scan. */
 struct views_scan {
     struct txn txn;
-    uint64_t taken; /* All but txn are private. This is views.taken when the scan began. */
+    uint64_t taken; /* views.taken when the scan began. All fields but txn are private. */
     const char *blamed;
     TAILQ_ENTRY(views_scan) link;
 };
@@ -63,15 +64,16 @@ struct views {
     char path[DIRECTORY_PATH_SIZE];
     uint32_t schema;
     char boot_id[VIEWS_BOOT_ID_SIZE]; /* Empty if the machine has no boot id. */
-    /* It is held during a commit, and while the stamp or the next four fields change. */
+    /* Held during a commit, and while the file `stamp` or the next four fields change. */
     pthread_mutex_t lock;
-    bool may_be_clean;       /* The stamp has the clean flag, or may have it after a power cut. */
-    bool flushes;            /* LMDB flushes each commit. */
-    bool is_distrusted;      /* No stamp is written any more. */
-    atomic_bool is_flushed;  /* The stamp on the disk certainly has the clean flag. */
-    atomic_bool hurries;     /* views_hurry() came after the last views_make_flushed() began. */
+    bool may_be_clean;  /* The file `stamp` may say, even after a power cut, that all is flushed. */
+    bool flushes;       /* LMDB flushes each commit. */
+    bool is_distrusted; /* The next start must drop the views: `stamp` is not written again. */
+    atomic_bool is_flushed; /* The file `stamp` on disk surely says that all is flushed. */
+    /* Stop flushing commits. views_hurry() sets it, and views_make_flushed() clears it. */
+    atomic_bool hurries;
     const char *why_dropped; /* Why views_open() dropped the views (static text), or NULL. */
-    _Atomic uint64_t taken;  /* The sum of txn.takes of all commits. */
+    _Atomic uint64_t taken;  /* An upper bound for the file's growth: the sum of all txn.takes. */
     atomic_bool awaits_scan; /* views_begin_write() is waiting for a scan to end. */
     /* The owner sets this while it writes much, so that background work can pause. */
     atomic_bool is_under_load;
@@ -97,24 +99,24 @@ int views_open(struct views *views, const char *path, const struct views_options
  * Every other cause may be damage, or somebody who has deleted or copied files. */
 bool views_dropped_harmlessly(const struct views *views);
 
-/* While a scan is open, LMDB reuses no page: the file grows with each write, and never shrinks. So
- * if the disk or the map has less than VIEWS_LITTLE_ROOM left, a write waits for each scan during
- * which VIEWS_SCAN_ROOM was written. A crash inside a scan counts as damage (bad_page.h). */
+/* While a scan is open, LMDB reuses no page, so the file grows for good. If the disk or the map has
+ * less than VIEWS_LITTLE_ROOM left, a write therefore waits for each scan during which over
+ * VIEWS_SCAN_ROOM bytes were written. A crash inside a scan counts as damage (bad_page.h). */
 void views_begin_scan(struct views_scan *scan, struct views *views);
 void views_end_scan(struct views_scan *scan, struct views *views);
 void views_begin_write(struct txn *txn, struct views *views);
 
-/* Ends each write transaction, as txn_commit() does. index is the last one that it applies. Unless
- * the views are flushed, it first removes the clean flag. */
+/* Use it in place of txn_commit(). index is the last log index that txn applies. If commits are not
+ * being flushed, it first removes the flag that lets the views be trusted after a power cut. */
 int views_commit(struct txn *txn, struct views *views, uint64_t index);
 
-/* Makes the views flushed, so that they survive a power cut. Newly opened views are unflushed. It
- * takes long if much was written before, but holds up commits only for its last step.
- * STATUS_VIEWS_DAMAGED: the flush has failed, and the views must not be used any more. After other
- * failures they stay unflushed: views_hurry() was called meanwhile, or the stamp has no room. */
+/* Flushes the views, and each commit from then on, so that they survive a power cut. Newly opened
+ * views do not flush. It may take long, but holds up commits only at its end. STATUS_VIEWS_DAMAGED:
+ * the flush has failed, and the views must not be used any more. After other failures they stay
+ * unflushed: views_hurry() was called meanwhile, or the file `stamp` has no room. */
 int views_make_flushed(struct views *views);
 
-/* Tells the next commit to make the views unflushed. This call does not wait for the disk. */
+/* Stops the flushing of commits, from the next one on, for speed. It does not wait for the disk. */
 void views_hurry(struct views *views);
 
 bool views_are_flushed(const struct views *views);
@@ -125,7 +127,7 @@ bool views_have_little_room(struct views *views);
 /* Makes the next views_open() drop the views as damaged. Until then they can still be read. */
 void views_distrust(struct views *views);
 
-/* Flushes the views and sets the clean flag. broken: the next views_open() drops them instead. */
+/* Flushes the views, marks them as trusted, and closes them. broken: the next open drops them. */
 void views_close(struct views *views, bool broken);
 
 #endif

@@ -47,7 +47,7 @@ struct write_ahead {
     int fd;
     struct write_twice twice;
     uint64_t blocks; /* The number of blocks in the file. */
-    unsigned copies; /* The copies of each block. The caller sets 1 to read the older layout. */
+    unsigned copies; /* How often each block is stored. The caller sets 1 for the older layout. */
     uint64_t next;   /* The number of the next frame's first block. */
     /* The blocks that are being filled. The first one gets the number `next`. */
     uint8_t *buffer;
@@ -79,16 +79,17 @@ bool write_ahead_is_open(const struct write_ahead *ahead);
 
 /* Creates the file if it is missing. write_ahead_format() must follow. */
 int write_ahead_create(struct write_ahead *ahead, const char *path, uint64_t size, bool no_flush);
-/* Fills the file with blocks numbered 0 and flushes it. The next frame begins a round later. */
+/* Fills the file with blocks numbered 0 and flushes it. Call write_ahead_skip() before writing. */
 int write_ahead_format(struct write_ahead *ahead);
 
-/* Advances the block number by the size of the file. No frame may be needed any more. Call it
- * before a process writes its first frame, so that the numbers of a torn frame are not reused. */
+/* Advances the block number by the size of the file. Call it before a process writes its first
+ * frame, so that a torn frame's numbers are not reused. No frame in the file may still be
+ * needed. */
 void write_ahead_skip(struct write_ahead *ahead);
 
-/* Overwrites the garbage that write_ahead_read() has found, so that it makes no later start
- * uncertain. No frame may be needed any more, and an uncertain end must be noted elsewhere. Flushed
- * when it returns. */
+/* Overwrites the garbage that write_ahead_read() has found, so that no later start takes it for a
+ * lost frame. Call it only when no frame is needed any more, and a possible loss is noted
+ * elsewhere. It flushes before it returns. */
 int write_ahead_blank(struct write_ahead *ahead);
 
 /* Returns the number of blocks for a frame with `size` bytes of data. */

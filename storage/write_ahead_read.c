@@ -83,7 +83,7 @@ static int read_piece(const struct write_ahead *ahead, uint64_t number, uint64_t
 struct frame {
     uint8_t *content;
     uint64_t count;       /* The number of its blocks, without the padding at its end. */
-    enum finding finding; /* One stale block makes the whole frame stale. */
+    enum finding finding; /* The result for the frame. STALE if any of its blocks is STALE. */
     uint64_t bad_copies;
 };
 
@@ -191,7 +191,7 @@ static int search_later_frame(struct write_ahead *ahead)
     return STATUS_OK;
 }
 
-/* Decides between damage, the end and an uncertain end, if the next frame is not whole. */
+/* The next frame is not whole. Decides between damage, the log's end and a possibly lost write. */
 static int check_end(struct write_ahead *ahead, enum finding finding)
 {
     if (ahead->copies == 1) {

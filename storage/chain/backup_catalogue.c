@@ -131,7 +131,7 @@ void backup_catalogue_free(struct backup_catalogue *catalogue)
     *catalogue = (struct backup_catalogue){0};
 }
 
-/* Comparing ids would be enough for heads that a node wrote. But anybody can write a head. */
+/* Whether `head` continues `before`. Matching ids are not enough: anybody can forge a header. */
 static bool follows(const struct backup_head *head, const struct backup_head *before)
 {
     const struct backup_previous *previous = &head->previous;

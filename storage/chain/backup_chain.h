@@ -13,8 +13,8 @@
 /* Zero this struct before use. Close it after a failure too. */
 struct backup_chain {
     struct backup_catalogue catalogue; /* The backups in which the chain was found. */
-    size_t chosen_from; /* For the caller: `last` was chosen among this many first backups. */
-    size_t unreadable;  /* For the caller: this many more files were named, but have no head. */
+    size_t chosen_from; /* Set by the caller: it chose `last` among catalogue.links[0 … this). */
+    size_t unreadable;  /* Set by the caller: how many given files had no readable header. */
     const struct backup_link **links; /* The full backup comes first. */
     size_t count;
     const struct backup_link *last;   /* Its head describes the whole journal. */
@@ -41,10 +41,9 @@ int backup_chain_unseal(struct backup_chain *chain,
     const uint8_t private_key[BACKUP_CIPHER_KEY_SIZE], struct error *err);
 bool backup_chain_is_readable(const struct backup_chain *chain);
 
-/* Reads the next block of records and verifies it. file.count 0: the chain ends here, and is whole.
- */
+/* Reads and verifies the next block of records. If file.count is then 0, the chain has ended, and
+ * is whole. */
 int backup_chain_next(struct backup_chain *chain, struct error *err);
-/* Goes back to the start, so that backup_chain_next() reads the first block. */
 void backup_chain_rewind(struct backup_chain *chain);
 
 #endif

@@ -43,7 +43,7 @@ static int check_fstab(const struct backup_disk *disk, const char *directory, st
         return STATUS_OK;
     }
     while (status == STATUS_OK && getmntent_r(table, &entry, line, sizeof line) != NULL) {
-        /* A bind mount may be on the same device, so it cannot be checked. */
+        /* Skip bind mounts: is_mounted() compares devices, and theirs may be the same. */
         bool is_bound = hasmntopt(&entry, "bind") != NULL || hasmntopt(&entry, "rbind") != NULL;
         if (!is_bound && is_above(entry.mnt_dir, directory) && !is_mounted(entry.mnt_dir)) {
             status = error_set(err, STATUS_UNAVAILABLE,
@@ -78,7 +78,7 @@ static void read_note(const char *note, char point[DIRECTORY_PATH_SIZE])
     }
 }
 
-/* A note that is cut short has no line end, and the next check writes it again. */
+/* Saves the mount point. If the write is cut short, the next check sees no newline and rewrites. */
 static void write_note(const char *note, const char *point)
 {
     FILE *file = fopen(note, "we");
@@ -114,7 +114,7 @@ int backup_disk_check(const struct backup_disk *disk, struct error *err)
             note);
     }
     find_point(directory);
-    /* The disk of the data directory is not noted: without it the node does not run at all. */
+    /* Save the mount point, unless it is the data disk: without that the node cannot run. */
     if (directory[0] != '\0' && strcmp(directory, noted) != 0 &&
         !is_on_one_device(directory, disk->data)) {
         write_note(note, directory);

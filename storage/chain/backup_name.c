@@ -59,7 +59,7 @@ uint64_t backup_name_node(const char *name)
     return text_begins_with(name, PROGRAM) ? strtoull(name + strlen(PROGRAM), NULL, HEX) : 0;
 }
 
-/* If the head has no number, only the time distinguishes the backup from one named by hand. */
+/* If the header has no sequence number, the time in the name must match that in the header. */
 bool backup_name_is_automatic(const char *name, const struct backup_head *head)
 {
     const int64_t at_ms = backup_name_time(head->node, name);

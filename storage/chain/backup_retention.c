@@ -19,8 +19,8 @@ static bool may_delete(const struct backup_retention *retention, const struct ow
     return chain > retention->present && is_continued(chain) && may_count(retention->present);
 }
 
-/* Whether a clock jumped before this chain. Chains begin by the trusted time, which can only jump
- * back. If the owner makes no chains, each backup begins by the machine's own clock. */
+/* Whether a clock jumped since the chain before this one. Chains are scheduled by the trusted time,
+ * which can only jump back. Without chains, backups follow the machine's own clock. */
 static bool follows_jump(const struct backup_retention *retention, const struct own_chain *chain)
 {
     const struct own_chain *before = chain + 1;
@@ -29,7 +29,7 @@ static bool follows_jump(const struct backup_retention *retention, const struct 
             llabs(chain->ahead_ms - before->ahead_ms) > TRUSTED_TIME_JUMP_MS);
 }
 
-/* Whether `keep` newer chains displace this one. With `if_whole`, unread chains count too. */
+/* Whether `keep` newer chains were read back whole. With `if_whole`, unread chains count too. */
 static bool is_pushed_out(
     const struct backup_retention *retention, const struct own_chain *chain, bool if_whole)
 {
@@ -44,8 +44,8 @@ static bool is_pushed_out(
     return kept >= retention->keep;
 }
 
-/* The trusted time lags for a week after a power cut. So the later time of the maker's clock
- * counts, as soon as the trusted time has reached it. */
+/* Returns when the chain began. The trusted time lags for a week after a power cut, so use the
+ * later time that the machine's clock showed, once the trusted time has reached that. */
 static int64_t began_ms(const struct backup_retention *retention, const struct own_chain *chain)
 {
     const int64_t shown_ms = chain->agreed_ms + chain->ahead_ms;

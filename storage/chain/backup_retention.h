@@ -25,14 +25,14 @@ enum chain_history { HISTORY_CONTINUED, HISTORY_UNKNOWN, HISTORY_OTHER };
 
 struct own_chain {
     size_t last;  /* The position of its last backup in the owner's list. */
-    bool is_ours; /* It was not saved by hand, and nobody else is responsible for it. */
+    bool is_ours; /* The chain was made automatically, and no other node is responsible for it. */
     enum chain_history history;
     bool is_damaged;
-    bool has_former_key; /* Its key is of a replaced CA. The caller sets it from signed settings. */
-    bool is_read;        /* The chain was just read back whole. */
-    int64_t agreed_ms;   /* The earliest agreed_ms of its heads. 0: none has one. */
-    int64_t ahead_ms;    /* How far its maker's clock was ahead of agreed_ms. */
-    uint64_t scrubbed;   /* Its scrubbed index, or 0 if the chain is of another epoch. */
+    bool has_former_key; /* It is encrypted for a replaced CA's key. The caller sets this. */
+    bool is_read;        /* The chain was just read from the disk, and found whole. */
+    int64_t agreed_ms;   /* The earliest agreed_ms in its backups' headers. 0: none has one. */
+    int64_t ahead_ms;    /* How far the clock of the machine that made it was ahead of agreed_ms. */
+    uint64_t scrubbed;   /* It has no texts erased up to this log index. 0 if of another epoch. */
 };
 
 struct backup_retention {
@@ -50,7 +50,7 @@ struct own_chain *backup_retention_to_read(const struct backup_retention *retent
 /* Returns the reason to delete the chain, for the owner's log lines, or NULL if it is kept. */
 const char *backup_retention_goes(
     const struct backup_retention *retention, const struct own_chain *chain);
-/* The first time at which a scrub causes a chain's deletion. It may be past. INT64_MAX: never. */
+/* When a chain is first due for deletion for its erased texts. May be past. INT64_MAX: never. */
 int64_t backup_retention_next_ms(const struct backup_retention *retention);
 
 #endif

@@ -72,7 +72,7 @@ int reserve_extend(struct reserve *reserve, uint64_t used)
 
 void reserve_warm(struct reserve *reserve, uint64_t used)
 {
-    /* The kernel may cache a piece as one unit, and write all of it if one page changes. */
+    /* Write small pieces: the kernel may cache each as a unit, and write all of it back at once. */
     enum { PIECE = 32 << 10, DISTANCE = 256 << 10 };
     static const uint8_t zeros[PIECE];
     if (reserve->warm < used) {

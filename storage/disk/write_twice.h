@@ -9,7 +9,7 @@
 
 #include <linux/aio_abi.h>
 
-/* A zeroed struct writes the two places one after the other. */
+/* The kernel's context for parallel writes. If zeroed, the two writes run one after the other. */
 struct write_twice {
     aio_context_t context;
     int fd;

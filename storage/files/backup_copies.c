@@ -54,7 +54,7 @@ int backup_copies_init(struct backup_copies *copies, const char *backup_path,
     return directory_join(copies->list, copies->root, name);
 }
 
-/* The path has no generation: a file has one copy, even if it was deleted and uploaded again. */
+/* Unlike on a node, a file has one path here, even if it was deleted and uploaded again. */
 static bool path_of(const char *root, struct stored_file file, char path[DIRECTORY_PATH_SIZE])
 {
     file.generation = 0;
@@ -244,16 +244,16 @@ int backup_copies_read_list(const struct backup_copies *copies, struct stored_fi
 
 /* ---- removing ---- */
 
-/* A walk over the directories of all recipients. */
+/* A walk over the folders zhurnal-files/RECIPIENT. There is one for each encryption key. */
 struct roots {
     const char *directory;
     char top[DIRECTORY_PATH_SIZE];
     char root[DIRECTORY_PATH_SIZE];
     void (*visit)(struct roots *roots);
     const struct stored_file *purged;
-    bool has_failed; /* A copy of the file `purged` is left. */
+    bool has_failed; /* A copy of the file `purged` could be neither emptied nor removed. */
     const struct backup_copies *newest;
-    /* For cleaning one root: the files that the backups need, and the names of their lists. */
+    /* For cleaning one folder: the files that the backups need, and the names of their lists. */
     struct stored_files needed;
     char (*lists)[NAMES_SIZE];
     size_t list_count, removed;
@@ -310,7 +310,7 @@ static bool keep_list(struct roots *roots, const char *name)
 
 static bool add_list(struct roots *roots, const struct backup_copies *copies)
 {
-    /* The two paths may spell their directory differently. */
+    /* Skip a backup for another key. Compare only the last name: the rest may differ in form. */
     if (strcmp(strrchr(copies->root, '/'), strrchr(roots->root, '/')) != 0) {
         return true;
     }
@@ -332,7 +332,7 @@ static bool add_needs(void *arg, const char *name)
         !S_ISREG(st.st_mode) || backup_open(&backup, path, &err) != STATUS_OK) {
         return !text_ends_with(name, ".backup");
     }
-    backup.head.has_list &= !text_ends_with(name, ".new"); /* It has no list yet. */
+    backup.head.has_list &= !text_ends_with(name, ".new"); /* Unfinished: no list yet. */
     int status = backup_copies_init(&copies, path, &backup.head, NULL);
     backup_close(&backup);
     return status == STATUS_OK && add_list(roots, &copies);

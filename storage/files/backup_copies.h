@@ -1,6 +1,6 @@
 /* The files of homework beside backups. All backups of a directory share one copy of each file:
  *
- *     zhurnal-files/RECIPIENT/SCHOOL/HASH      a copy; an empty one says that the head deleted it
+ *     zhurnal-files/RECIPIENT/SCHOOL/HASH      a copy; empty if the school's head deleted it
  *     zhurnal-files/RECIPIENT/NODE-TIME.list   the files that one backup needs
  *
  * RECIPIENT is the first 16 digits of the public key, or "clear". NODE and TIME are from the
@@ -20,7 +20,7 @@ struct backup_copies {
     char directory[DIRECTORY_PATH_SIZE]; /* The directory that holds the backup. */
     char root[DIRECTORY_PATH_SIZE];      /* The folder zhurnal-files/RECIPIENT. */
     char list[DIRECTORY_PATH_SIZE];
-    bool sealed, has_list; /* Both are copied from the backup's head. */
+    bool sealed, has_list; /* From the backup's header: it is encrypted; it has a list of files. */
 };
 
 /* Computes the paths, without access to the disk. STATUS_TOO_LARGE: the path is too long. */
@@ -29,9 +29,8 @@ int backup_copies_init(struct backup_copies *copies, const char *backup_path,
 
 /* ---- one copy ---- */
 
-/* Returns the size of the copy of a file that has `size` bytes. */
 size_t backup_copy_size(bool sealed, uint64_t size);
-/* Encrypts a file into backup_copy_size(true, …) bytes at `out`. A plain copy is just the file. */
+/* Encrypts a file into backup_copy_size(true, …) bytes at `out`. Only for encrypted backups. */
 int backup_copy_seal(const struct stored_file *file, struct bytes data,
     const uint8_t recipient[BACKUP_CIPHER_KEY_SIZE], uint8_t *out, struct error *err);
 /* Whether the copy is whole, as far as one can see without the private key. */
@@ -58,8 +57,8 @@ int backup_copies_write_list(
  * none. STATUS_CORRUPT: it is lost or damaged. It may also return STATUS_IO or STATUS_NO_MEMORY. */
 int backup_copies_read_list(const struct backup_copies *copies, struct stored_files *files);
 
-/* Empties the file's copies in this directory of backups, for all recipients, after a head has
- * deleted it or an erasure covers it. False: a copy could be neither emptied nor removed. */
+/* Empties all copies of a file in this directory of backups, after the school's head has deleted
+ * the file or an erasure covers it. False: a copy could be neither emptied nor removed. */
 bool backup_copies_purge(const char *directory, const struct stored_file *file);
 
 /* Removes the lists of backups that are no longer in the directory, and the copies that no other

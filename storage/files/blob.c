@@ -67,7 +67,7 @@ int blob_check_room(const char *directory, uint64_t size, uint64_t leaves, struc
                         directory, leaves >> 20);
 }
 
-/* Sets the file's time by our clock, as blob_remove_older() needs: a file server has its own. */
+/* Sets the file's time by our clock, for blob_remove_older(). A file server's clock may differ. */
 static bool stamp(int fd)
 {
     const struct timespec now = {.tv_sec = (time_t)(wall_clock_ms() / MS_IN_S)};

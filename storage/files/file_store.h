@@ -33,7 +33,7 @@ bool file_store_read_piece(const struct file_store *store, const struct stored_f
 
 /* Whether there is a copy of the right size. */
 bool file_store_has(const struct file_store *store, const struct stored_file *file);
-/* Whether a new upload already has a good copy. That then counts as written and flushed now. */
+/* Whether a good copy of the file is stored already. If so, flushes it and renews its time. */
 bool file_store_renew(const struct file_store *store, const struct stored_file *file);
 
 /* Removes a copy that was written before before_ms, or at any time if that is INT64_MAX. Returns

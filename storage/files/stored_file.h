@@ -15,8 +15,8 @@ enum {
 struct stored_file {
     uint64_t school;
     uint8_t sha256[SHA256_SIZE];
-    /* The index of the file's last deletion before it was uploaded; 0: there was none. A copy has
-     * it in its name, so a deletion never removes the copy of a later upload. */
+    /* The log index of the file's last deletion before this upload, or 0. It is part of the copy's
+     * file name, so that a deletion never removes the copy of a later upload. */
     uint64_t generation;
     uint64_t size;
 };
