@@ -4,8 +4,8 @@
 #include "journal/entry/leaf.h"
 #include "proto/proof/tree_leaf.h"
 
-/* Roots and proofs are made of the stored roots of subtrees. This compares each one that ends with
- * the first `size` leaves with its two halves. */
+/* Roots and proofs are made of the stored roots of subtrees. For each subtree whose last leaf is
+ * leaf number `size`, this checks that its stored root is the hash of its two halves. */
 static bool are_subtrees_right(struct tree *tree, uint64_t size)
 {
     const struct merkle_tree merkle = tree_merkle(tree);
@@ -40,8 +40,8 @@ static bool is_in_tree(struct txn *txn, struct journal *journal, const struct ve
         are_subtrees_right(&tree, position + 1);
 }
 
-/* A school's row that is stale after a lost write would look like a difference. Its sum shows it as
- * damage, which a rebuild repairs. The other rows that are read here are written only once. */
+/* Returns false. It first scans the table `schools`: a row that is stale after a lost write must
+ * count as damage, which a rebuild repairs. The other rows read here are written only once. */
 static bool differs(struct txn *txn, struct journal *journal)
 {
     uint64_t part = 0;
@@ -49,7 +49,7 @@ static bool differs(struct txn *txn, struct journal *journal)
     return false;
 }
 
-/* *verdict does not keep its events. It is not changed for a record that is not an entry. */
+/* Reads and hashes the record's verdict. *verdict gets no events, and is set only for an entry. */
 static void hash_verdict(struct txn *txn, struct journal *journal, const struct record *record,
     struct verdict *verdict, uint8_t hash[SHA256_SIZE])
 {

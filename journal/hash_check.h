@@ -12,12 +12,12 @@
 
 /* The totals of the records from index 1 on. Zero this struct before use. */
 struct hash_check {
-    uint64_t index;  /* The last checked record. It stops for ever at a gap or a difference. */
-    uint64_t leaves; /* The number of leaves in all trees together. */
+    uint64_t index;  /* The last checked record. It never passes a gap or a difference. */
+    uint64_t leaves; /* The number of leaves in the Merkle trees of all schools. */
     uint8_t digest[SHA256_SIZE];
 };
 
-/* The record must be applied. */
+/* Compares one record with the stored hashes. The journal must have applied the record. */
 bool hash_check_record(struct hash_check *check, struct txn *txn, struct journal *journal,
     const struct record *record);
 

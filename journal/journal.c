@@ -23,7 +23,7 @@ enum {
     MEMBERSHIP_EPOCH = 2, /* Fields of zhurnal.peer.v1.Membership. */
     MEMBERSHIP_LEVEL = 6,
     MEMBERSHIP_CERTAIN_INDEX = 8,
-    VERDICT_ROOM = 1 << 20, /* The part of the arena that is left for the verdict. */
+    VERDICT_ROOM = 1 << 20, /* Bytes of an entry's arena that are reserved for its verdict. */
     ROWS_KEPT = 2 << 20,    /* Bytes of rows that stay in memory for the next entries. */
 };
 
@@ -59,8 +59,8 @@ static uint64_t last_txn(struct journal *journal)
     return number;
 }
 
-/* One page of LMDB lists all tables. If that page is stale, all tables are stale together with
- * their sums, and only this process knows that it has committed more. */
+/* Fails a transaction that sees less than this process has committed. One LMDB page lists all
+ * tables. If it is stale, the tables and their sums are stale together, so no sum shows that. */
 static void guard(void *arg, struct txn *txn, uint64_t committed)
 {
     struct journal *journal = arg;
@@ -80,7 +80,8 @@ static int open_tables(struct journal *journal, struct error *err)
         unsigned shift;
         bool only_grows;
     } tables[TABLES] = {
-        /* Tables are scanned in this order. The event loop reads the first ones for each write. */
+        /* Tables are scanned for damage in this order. The first ones are needed first, because the
+         * event loop reads them for each write. */
         {"state", &journal->state, 0, false},
         {"entries", &journal->entries, 0, true},
         {"verdicts", &journal->verdicts, VERDICTS_PART_BITS, true},
@@ -128,7 +129,7 @@ static int open_views(struct journal *journal, const char *path,
     return status;
 }
 
-/* The views and the journal each store their index. The tables' contents are not checked yet. */
+/* Whether the journal's stored index equals that of the views. Nothing is scanned for damage. */
 static bool resume_at(struct journal *journal, uint64_t index)
 {
     struct txn txn;
@@ -221,7 +222,7 @@ static const Zhurnal__V1__EventRef *named_by(const Zhurnal__V1__Event *event)
 {
     const struct event_row *row = event_table_find((uint32_t)event->kind_case);
     const Zhurnal__V1__EventRef *ref = row->refers_to != NULL ? row->refers_to(event) : NULL;
-    /* A comment is the only event that may either refer to another one or correct it. */
+    /* A CommentAdded may answer an event or correct one. Other kinds never have that choice. */
     const bool may_correct =
         row->refers_to == NULL || event->kind_case == ZHURNAL__V1__EVENT__KIND_COMMENT_ADDED;
     return ref == NULL && may_correct ? event->replaces : ref;
@@ -290,7 +291,7 @@ static struct evolve_at place_at(const struct journal *journal, uint64_t index, 
         .entries = journal->entries, .verdicts = journal->verdicts, .index = index, .level = level};
 }
 
-/* FeatureLevelRaised and ClockReset are the only event in their entries. */
+/* Applies a FeatureLevelRaised or a ClockReset. Such an event is always alone in its entry. */
 static void turn(struct application *a, const Zhurnal__V1__Event *event)
 {
     struct journal_progress *state = &a->state;
@@ -361,8 +362,8 @@ static void validate(struct application *a, const struct entry *entry, struct ve
     verdict->count = 0;
 }
 
-/* A payload that does not decode names no school and no entry id, so it is counted in no school and
- * takes no id. */
+/* A payload that does not decode has no school and no entry id. So it is counted in no school, and
+ * no id is marked as used. */
 static void apply_command(struct application *a, struct verdict *verdict)
 {
     struct entry entry;
@@ -391,8 +392,8 @@ static uint32_t first_level(const struct record *record)
     return level == 0 ? 1 : level < UINT32_MAX ? (uint32_t)level : UINT32_MAX;
 }
 
-/* A restored cluster continues in a new epoch. Older releases copy the certain index into later
- * memberships, so that index counts only where the epoch changes. */
+/* Notes a new epoch, which a restore begins. The index up to which the log is certain is read only
+ * when the epoch changes, because older releases copy it into later memberships too. */
 static void follow_epoch(struct application *a)
 {
     const struct record *record = a->record;
@@ -408,8 +409,8 @@ static void follow_epoch(struct application *a)
     a->state.epoch_index = record->index;
 }
 
-/* Most entries have no personal text. Their leaf is the tree's too, so they are not hashed again.
- */
+/* Adds the entry to its school's Merkle tree. Most entries have no personal text. For them the tree
+ * uses the log's `leaf`, so they are not hashed again. */
 static void add_to_school(struct application *a, const struct verdict *verdict,
     const uint8_t hash[SHA256_SIZE], const uint8_t leaf[SHA256_SIZE])
 {
@@ -442,7 +443,8 @@ void journal_begin(struct txn *txn, struct journal *journal)
 {
     views_begin_write(txn, &journal->views);
     journal->now = journal_progress(txn, journal);
-    check_rows(journal, journal->now.index); /* The transaction may commit without a record. */
+    /* Needed here too: the transaction may commit without applying any record. */
+    check_rows(journal, journal->now.index);
 }
 
 int journal_commit(struct txn *txn, struct journal *journal)
@@ -539,7 +541,7 @@ bool journal_node(
     facts_init(&facts, txn, journal->facts, &arena, 0);
     const struct fact_list list = facts_with_history(&facts, ROW_NODE, node, 0);
     uint64_t epoch_index = journal_progress(txn, journal).epoch_index;
-    size_t first = 0; /* The first one that was recorded counts. */
+    size_t first = 0; /* The node's first NodeAdded in the present epoch counts. */
     while (first < list.count && list.at[first].index < epoch_index) {
         first++;
     }
@@ -622,7 +624,7 @@ int journal_check(struct txn *txn, struct journal *journal, const struct submiss
     if (txn->status != STATUS_OK) {
         return txn->status;
     }
-    /* The submission has fields that the level may not know yet. */
+    /* Decode the draft again as this feature level knows it, which may be with fewer fields. */
     struct arena decoded;
     struct entry entry = {.payload = submission->slice,
         .slice = submission->slice,

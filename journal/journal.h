@@ -43,12 +43,12 @@ enum {
     /* The arena's limit for journal_check(), which runs on the event loop. It allows some
      * milliseconds of work. So RULE_TOO_MUCH from a check does not predict the real verdict. */
     JOURNAL_CHECK_LIMIT = 8 << 20,
-    JOURNAL_SUMMED = 5, /* How many tables have sums: all but `state`. */
+    JOURNAL_SUMMED = 5, /* The number of tables with sums of checksums: all but `state`. */
 };
 
 struct journal_options {
     size_t map_size;     /* 0: 64 GiB. */
-    const char *boot_id; /* NULL: the machine's. */
+    const char *boot_id; /* Replaces the machine's boot id in tests. Otherwise NULL. */
 };
 
 /* This struct must not move while it is open. */
@@ -59,13 +59,13 @@ struct journal {
     struct schools schools;
     struct levels levels;
     struct sums sums[JOURNAL_SUMMED];
-    atomic_bool damaged; /* See journal_is_damaged(). */
+    atomic_bool damaged; /* A read or a scan has found damage. */
     struct cache *cache; /* Caches parts of answers that are made from facts. */
     /* Only for the apply thread: the progress after the last record of its open transaction. */
     struct journal_progress now;
     uint8_t entry_id[ENTRY_ID_SIZE]; /* The last command's id; zeros if it does not decode. */
-    bool has_settings; /* The last record is an accepted entry with an OrderRecorded. */
-    /* Also for the apply thread: rows of `facts` as of rows_index, unpacked or packed. */
+    bool has_settings; /* The last record is an accepted entry with signed cluster settings. */
+    /* Only for the apply thread: cached rows of the table `facts`, valid at rows_index. */
     struct facts rows;
     struct arena rows_arena;
     struct row_cache row_cache;
@@ -83,7 +83,7 @@ bool journal_is_damaged(const struct journal *journal);
 /* Makes the next journal_open() rebuild all tables from the log. Open transactions go on. */
 void journal_distrust(struct journal *journal);
 
-/* If `broken`, this includes journal_distrust(). A damaged journal is always closed as broken. */
+/* With `broken`, or after damage was found, the next journal_open() rebuilds all tables. */
 void journal_close(struct journal *journal, bool broken);
 
 /* Begins and ends a transaction of the apply thread. Any number of records go into it. To undo

@@ -1,5 +1,5 @@
-/* The messages of an entry as each feature level knows them: made from messages.def.
- * Threads: any, once they are made. */
+/* The protobuf message types of an entry, with the fields that each feature level knows. They are
+ * built from messages.def. Threads: any, once they are built. */
 #ifndef JOURNAL_LEVELS_H
 #define JOURNAL_LEVELS_H
 
@@ -7,14 +7,13 @@
 #include "journal/rules/decide.h"
 #include "proto/codec/frozen.h"
 
-/* The rows of messages.def. */
 extern const struct frozen_list levels_messages;
 
 /* This struct must not move after levels_init(). */
 struct levels {
     struct arena arena;
     struct entry_types at[JOURNAL_LEVEL_MAX + 1];       /* By level, from 1. */
-    const struct ranges *ranges[JOURNAL_LEVEL_MAX + 1]; /* NULL: the level has no ranges. */
+    const struct ranges *ranges[JOURNAL_LEVEL_MAX + 1]; /* Allowed values of fields, or NULL. */
 };
 
 /* `draft` is the descriptor of zhurnal.v1.Draft. Returns STATUS_OK or STATUS_NO_MEMORY. After a

@@ -11,7 +11,7 @@
 
 /* The event that the current event refers to, and the actor of the current event. */
 struct derive_target {
-    uint64_t index; /* 0: there is none. */
+    uint64_t index; /* The index of the entry referred to. 0: there is none. */
     uint32_t event;
     uint32_t role; /* The actor's zhurnal.v1.Role. It is set even if no event is referred to. */
     uint64_t author;
@@ -20,12 +20,11 @@ struct derive_target {
 
 typedef void (*derive_cb)(void *arg, const struct fact *fact);
 
-/* The state of one event while its facts are derived. */
 struct derivation {
     struct facts *facts;
     const Zhurnal__V1__Event *event;
-    struct derive_target target; /* What `refers_to` in the event's row names. */
-    /* Index, author, day and the other common fields are filled in. The union begins cleared. */
+    struct derive_target target; /* The earlier event that `event` refers to, if any. */
+    /* The fact being built. Its common fields, such as index, are set; its union is zeroed. */
     struct fact fact;
     derive_cb add;
     void *arg;

@@ -32,8 +32,8 @@ uint64_t dismissals_holder(const struct fact *fact)
     return assignment_of(fact).person;
 }
 
-/* Every entry of a teacher needs this. The validator has the school's row in memory, while the row
- * of a teacher is long. */
+/* Dismissals are read from the school's row, because every entry of a teacher checks them: the
+ * validator has that row in memory, while the teacher's own row is long. */
 const struct fact *dismissals_next(struct facts *facts, uint64_t person, const struct fact *after)
 {
     if (facts->until_level_10) {

@@ -1,8 +1,8 @@
 /* Which entry ids were recorded, so that each entry has its effect once.
  *
  * Table `entries`, key: school u64 ‖ entry id (16); value: index, a number (row.h). No entry is
- * ever removed. What else is known of an entry is in its row of verdicts.h: that row is
- * appended, and this one is not, so its pages stay half empty. */
+ * ever removed. All else about an entry is in its row of verdicts.h, which takes less room: those
+ * rows are appended, while these are inserted anywhere, and so leave their pages half empty. */
 #ifndef JOURNAL_FACTS_ENTRIES_H
 #define JOURNAL_FACTS_ENTRIES_H
 

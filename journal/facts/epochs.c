@@ -42,7 +42,7 @@ uint64_t epochs_certain(struct txn *txn, struct checked_table table, uint64_t ep
     return is_since && txn->status == STATUS_OK ? least : 0;
 }
 
-/* A row names the epoch that has ended. So the epoch that began then is in the next row. */
+/* A row stores the epoch that a recovery ended. The epoch that it began is in the next row. */
 struct epochs_recovery *epochs_list(struct txn *txn, struct checked_table table, uint64_t present,
     struct arena *arena, size_t *count)
 {

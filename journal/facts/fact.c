@@ -27,7 +27,7 @@ void fact_rows_add_one(struct fact_rows *rows, enum fact_row_kind kind)
     append(rows, kind, 0, 0);
 }
 
-/* Level 1 accepts lessons of pages that are not known. */
+/* The page may be 0, because feature level 1 accepts lessons of unknown pages. */
 void fact_rows_add_days(struct fact_rows *rows, uint32_t day, uint64_t page)
 {
     if (page != 0) {
@@ -41,7 +41,7 @@ bool fact_clashes(const struct fact *a, const struct fact *b)
         return false;
     }
     switch (a->kind) {
-    /* A row has only one fact of these kinds. */
+    /* A row may have only one fact of each of these kinds, so any two clash. */
     case KIND(SCHOOL_REGISTERED):
     case KIND(SUBJECT_DEFINED):
     case KIND(CLASS_FORMED):
@@ -50,7 +50,7 @@ bool fact_clashes(const struct fact *a, const struct fact *b)
     case KIND(PERSON_REGISTERED):
     case KIND(NODE_ADDED):
         return true;
-    /* A lesson without an id is known by its page and its day. */
+    /* Two lessons without ids clash only if they are on the same day. */
     case KIND(LESSON_HELD):
         return b->lesson.lesson != 0 || a->day == b->day;
     case KIND(SCHOOL_YEAR_OPENED):
@@ -62,7 +62,7 @@ bool fact_clashes(const struct fact *a, const struct fact *b)
     case KIND(MARK_SET):
         return a->mark.pupil == b->mark.pupil && a->mark.work == b->mark.work && a->slot == b->slot;
     default:
-        return false; /* Any number may be in force, or the latest one wins. */
+        return false; /* No clash: any number may be in force, or the latest one wins. */
     }
 }
 

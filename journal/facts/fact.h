@@ -37,43 +37,43 @@ enum fact_row_kind {
     ROW_LESSON = 12,   /* (lesson): all that was recorded at it. */
     ROW_WORK = 13,     /* (work) */
     ROW_FINALS = 14,   /* (pupil, subject): final marks, and marks brought from elsewhere. */
-    ROW_REMARK = 15,   /* (remark): with its answers. */
-    ROW_MESSAGES = 16, /* (class or person, month): sent to it, or by it, or read by it. */
-    ROW_NODE = 17,     /* (node): its data directory; in school 0. */
+    ROW_REMARK = 15,   /* (remark): an inspector's remark, and the answers to it. */
+    ROW_MESSAGES = 16, /* (class or person, month): messages received, sent or read. */
+    ROW_NODE = 17,     /* (node): its data directory. Stored under school id 0. */
     ROW_NAMED_BY = 18, /* (year or subject): the classes, groups and pages that name it. */
     ROW_ACCOUNT = 19,  /* (person): its passwords and codes. */
     ROW_LOGIN = 20,    /* (credential.login): who has or had this login. */
-    /* The next three keep only their newest fact. */
+    /* Rows of the next three kinds keep only their newest fact. */
     ROW_SUBSCRIPTION =
-        21,            /* (person, notifications_place()); (person, notifications_rest_key()). */
+        21,            /* (person, channel and device): a subscription, or an address's pause. */
     ROW_PRINTOUT = 22, /* (pupil, 0): who asks for a printed diary; (pupil, 1): printed. */
-    ROW_NOTIFICATIONS = 23,    /* (): the newest NoticeProgress. */
-    ROW_HOMEWORK_PUPILS = 24,  /* It holds no facts: see homework.h. */
-    ROW_ENDED_SESSIONS = 25,   /* (person, accounts_period() of the entry's time) */
+    ROW_NOTIFICATIONS = 23,    /* (): how far notifications are sent (NoticeProgress). */
+    ROW_HOMEWORK_PUPILS = 24,  /* No facts, but whom a homework is for (homework.h). */
+    ROW_ENDED_SESSIONS = 25,   /* (person, period of 30 days): the ended sessions. */
     ROW_MERGES = 26,           /* (): which ids are one person (merges.h). */
     ROW_WITNESSES = 27,        /* (): all that were ever recorded, and their ends. */
-    ROW_CALENDAR_ADDRESS = 28, /* (person, pupil): the newest CalendarAddressSet alone. */
-    ROW_FILES = 29,            /* It holds no facts: see files/file_rows.h. */
-    ROW_BLOCKS = 30,           /* (person or entry, which of them): see blocks.h. */
-    ROW_NEWEST_BLOCK = 31,     /* (kind of event): the newest TextsBlocked or TextsErased alone. */
+    ROW_CALENDAR_ADDRESS = 28, /* (person, pupil): only the newest CalendarAddressSet. */
+    ROW_FILES = 29,            /* No facts, but the uploaded files (files/file_rows.h). */
+    ROW_BLOCKS = 30,           /* (person or entry, type of that id): blocks of texts. */
+    ROW_NEWEST_BLOCK = 31,     /* (event kind): only the newest TextsBlocked or TextsErased. */
     ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
-    ROW_LAST_IMPORT = 34, /* (): `ids` is the last entry of an import (rules/import_turns.h). */
-    ROW_DIGESTS = 35,     /* (hour): its newest DigestProgress alone. */
-    ROW_AUDITS = 36,      /* (): each AuditRecorded, and each page for the founder. */
-    ROW_CARDS = 37,       /* (person): its cards of codes. */
-    ROW_DRAWS = 38,    /* (person, index of the card): the sessions that have drawn its numbers. */
-    ROW_SESSIONS = 39, /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
-    ROW_DISOWNED = 40, /* (person): EntriesDisowned. */
-    ROW_DISOWNINGS = 41,      /* (accounts_period()): the same, of the whole school. */
-    ROW_AUTHORED = 42,        /* It holds no facts: see journal/authored.h. */
-    ROW_RESETS = 43,          /* It holds no facts: see clock_resets.h. */
-    ROW_PLANNED = 44,         /* (page): its planned works. */
+    ROW_LAST_IMPORT = 34,      /* (): `ids` has the id of the last import entry (import_turns.h). */
+    ROW_DIGESTS = 35,          /* (hour): its newest DigestProgress alone. */
+    ROW_AUDITS = 36,           /* (): each AuditRecorded, and each printout for the founder. */
+    ROW_CARDS = 37,            /* (person): its cards of codes. */
+    ROW_DRAWS = 38,      /* (person, card's index): sessions that were asked for a card's code. */
+    ROW_SESSIONS = 39,   /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
+    ROW_DISOWNED = 40,   /* (person): EntriesDisowned. */
+    ROW_DISOWNINGS = 41, /* (period of 30 days): the whole school's EntriesDisowned. */
+    ROW_AUTHORED = 42,   /* No facts, but each staff member's entries (authored.h). */
+    ROW_RESETS = 43,     /* No facts, but each ClockReset's time (clock_resets.h). */
+    ROW_PLANNED = 44,    /* (page): the works, such as tests, that are planned on it. */
     ROW_MESSAGE_ACTIONS = 45, /* (index of an entry): withdrawals and reminders of its messages. */
     ROW_HALF_YEARS = 46,      /* (year): which subjects are marked by half-years. */
     ROW_DAYS_TOLD = 47,       /* (): the newest DaysProgress. */
     ROW_ANSWERS = 48, /* (index of an entry, number of its event): the answers to that question. */
-    ROW_PLACES = 49,  /* It holds no facts: see questions.h. */
+    ROW_PLACES = 49,  /* No facts, but the places of a question's choices (questions.h). */
     ROW_UNREACHED = 50,   /* (day, through_index): FamiliesUnreached. The newest one counts. */
     ROW_PHOTO_WORKS = 51, /* (page): its homework that wants photos. */
     ROW_KINDS,
@@ -104,13 +104,13 @@ struct fact {
     uint32_t day;    /* Event.day. */
     /* Each 8-byte word begins with the field that differs most between facts (packed.h). */
     uint16_t event; /* The event's number in the entry, from 1. */
-    uint16_t kind;  /* The event's field in zhurnal.v1.Event. */
+    uint16_t kind;  /* The kind of the event: its field number in zhurnal.v1.Event. */
     uint8_t
-        slot; /* A bell of the day; of a mark, the first or second for the same work. 0: none. */
+        slot; /* The lesson's number in its day. In a mark: 1st or 2nd mark for a work. 0: none. */
     uint8_t timeliness;  /* A zhurnal.v1.Timeliness. */
     uint16_t gone_event; /* The event of gone_index that replaced or voided it. */
     union {
-        uint64_t ids[2]; /* Most facts begin with the ids of their row, a and b. */
+        uint64_t ids[2]; /* The first two ids of the struct in use. Mostly the row's a and b. */
         struct {
             uint64_t school;
             int32_t utc_offset_minutes;
@@ -139,7 +139,8 @@ struct fact {
             bool whole_school, no_lessons;
             uint8_t as_weekday;
             bool remote;
-            bool is_from_level_13; /* It also applies to shared groups and moved lessons. */
+            /* From level 13 on, the day also affects shared groups and moved lessons. */
+            bool is_from_level_13;
         } calendar;
         /* ClassFormed, ClassShiftSet, ClassClosed. */
         struct {
@@ -160,9 +161,11 @@ struct fact {
         struct {
             uint64_t pupil;
             uint64_t from, to; /* Classes or groups; 0: none. */
-            /* Set in a PupilLeft from level 9 on: his later, planned moves do not happen. */
+            /* Set in a PupilLeft from feature level 9 on: it cancels the pupil's later moves. */
             bool for_good;
-            bool is_from_level_13; /* Set in a GroupJoined: see classes_of() of bells.c. */
+            /* Set in a GroupJoined of level 13 or later: his class's calendar counts from this
+             * day. */
+            bool is_from_level_13;
         } move;
         struct {
             uint64_t page, owner, subject, year;
@@ -187,7 +190,7 @@ struct fact {
         } person;
         struct {
             uint64_t person, dropped;
-            /* A class or group that the dropped id was in. Only the copies of merges.h have it. */
+            /* A class or group of the id that was merged away. Only merges.h's copies have it. */
             uint64_t owner;
         } merge;
         /* IndividualPlanSet, ExemptionSet. */
@@ -207,7 +210,7 @@ struct fact {
         struct {
             uint64_t lesson, page;
             uint32_t plan_number;
-            uint32_t number; /* The number that level 1 recorded. 0: the page counts lessons. */
+            uint32_t number; /* Its number as level 1 recorded it. 0: found by counting. */
         } lesson;
         /* LessonCancelled, LessonMoved, LessonRoomSet. */
         struct {
@@ -217,7 +220,9 @@ struct fact {
         } change;
         struct {
             uint64_t absent, substitute;
-            uint64_t page, held_page; /* 0: all the absent teacher's pages; the same as `page`. */
+            /* If `page` is 0, all the absent teacher's pages are meant. The substitute records on
+             * held_page, or on `page` if that is 0. */
+            uint64_t page, held_page;
             uint32_t from_day, to_day;
         } substitution;
         struct {
@@ -246,12 +251,12 @@ struct fact {
             uint64_t lesson, page;
             union {
                 uint64_t pupil; /* The pupil of a comment. */
-                uint64_t work;  /* The work of homework that wants photos. */
+                uint64_t work;  /* For homework that asks for photos: the id of its work. */
             };
             uint32_t due_day; /* Only homework has a due day. */
             union {
                 struct {
-                    /* Only older homework may announce a work (model/planned_works.h). */
+                    /* Only homework from before level 12 may announce a planned work. */
                     bool is_before_level_12 : 1;
                     uint32_t whole_offset : 31;
                 };
@@ -262,8 +267,8 @@ struct fact {
                 };
             };
             union {
-                /* For homework whose text comes from an EntryCorrected: the HomeworkSet with the
-                 * other fields is in this entry, at whole_offset. */
+                /* For homework whose text comes from an EntryCorrected: the index of the entry
+                 * whose HomeworkSet, at whole_offset, has the other fields. */
                 uint64_t whole_index;
                 /* For a comment: the entry of the HomeworkHandedIn that it answers, or 0. */
                 uint64_t answered_index;
@@ -279,7 +284,7 @@ struct fact {
             uint64_t lesson, page, work;
             uint32_t finished_day;
             uint8_t work_kind, weight, marks;
-            bool reweighed; /* It replaces a WorkSet: existing marks may have the old weight. */
+            bool reweighed; /* It corrects a WorkSet, so marks may have the old weight. */
         } work;
         struct {
             uint64_t page;
@@ -289,23 +294,23 @@ struct fact {
         struct {
             uint64_t lesson, page, pupil, work; /* The lesson is the work's, where there is one. */
             uint8_t number, mark_kind, weight;
-            bool other_day; /* As in `attendance`. */
+            bool other_day; /* The day is not the lesson's. Only level 1 accepts that. */
         } mark;
         /* FinalMarkSet, MarksBrought. */
         struct {
             uint64_t pupil, subject, period, page;
             uint8_t number, mark_kind; /* 0 where another school's sheet has no final mark. */
-            bool of_lessons;           /* A lesson mark on that sheet, not its final mark. */
+            bool of_lessons;           /* Another school's mark for a lesson, not a final one. */
         } final;
         /* A CoursesSet or a HalfYearMarksSet has one fact without a subject, and then one for each
          * subject. */
         struct {
             uint64_t year, subject;
-            uint64_t carrier; /* The course whose page carries the overall mark. */
+            uint64_t carrier; /* The course on whose page the shared overall mark is set. */
             uint8_t grade;
             bool exam_for_all;
         } course;
-        /* EarlierMarksCopied. The last mark is the year's. */
+        /* EarlierMarksCopied: final marks of an earlier grade. The last one is the year's mark. */
         struct {
             uint64_t pupil, subject, page;
             uint8_t grade, count;
@@ -327,22 +332,22 @@ struct fact {
         } extension;
         /* SummarySheetIssued, YearClosed. */
         struct {
-            uint64_t of; /* The class or the year. */
+            uint64_t of; /* The class of the sheet, or the year that is closed. */
             uint64_t period;
             uint32_t revision;
         } closing;
         /* MessageSent, with a fact for each addressee and one for its author; MessageRead;
          * MessageWithdrawn; ReminderSent; DiaryAcknowledged; ChoiceMade, with the pupil in `of`. */
         struct {
-            uint64_t of;            /* The class or person in whose row it is stored. */
+            uint64_t of;            /* The class or person in whose row this fact is stored. */
             uint64_t message;       /* The index of the message that this fact refers to. */
             uint16_t message_event; /* The number of that message's event. */
             union {
                 struct {
-                    uint8_t audience; /* Who reads it through `of`: see messages.h. */
-                    uint8_t role;     /* The zhurnal.v1.Role of `of`, or 0. */
+                    uint8_t audience; /* Who may read it: bits of enum message_audience. */
+                    uint8_t role;     /* The zhurnal.v1.Role of the person `of`, or 0. */
                 };
-                uint16_t ends_answer; /* Of a ChoiceMade: see questions_answer_to_end(). */
+                uint16_t ends_answer; /* ChoiceMade: the position of the answer it ends, or 0. */
             };
             uint8_t author_role;
             bool is_of_work; /* `of` has written or got the message as a member of the staff. */
@@ -353,13 +358,13 @@ struct fact {
             };
             union {
                 uint32_t answer_by_day; /* The last day for answers to a MessageSent. */
-                uint32_t message_day;   /* Other kinds: when and by whom that message was sent. */
+                uint32_t message_day;   /* Not MessageSent: the day of the message referred to. */
             };
             union {
                 uint64_t message_author;
-                /* The child that a MessageSent is about (conversations.h), or 0. Pass it through
-                 * merges_kept(): released levels have not counted a copy of the row to rename
-                 * it. */
+                /* The child that a MessageSent is about (conversations.h), or 0. Call merges_kept()
+                 * on it. It is not replaced after a merge, because copying the row for that would
+                 * use memory that released feature levels have not counted. */
                 uint64_t about;
             };
         } message;
@@ -376,8 +381,8 @@ struct fact {
         /* SessionBegun, SessionConfirmed, SessionEnded, EntriesDisowned. */
         struct {
             uint64_t person, id;
-            uint64_t from_index, to_index; /* The range of disowned entries. 0: no bound. */
-            uint64_t card_index; /* The card from which the session draws a code. 0: none. */
+            uint64_t from_index, to_index; /* The entries that the person denies. 0: no bound. */
+            uint64_t card_index; /* The sign-in card whose code the session asks for, or 0. */
         } session;
         struct {
             uint64_t person, nonce;
@@ -389,13 +394,13 @@ struct fact {
         } protection;
         struct {
             uint64_t person;
-            uint64_t since_index; /* Since when it is in force without a break. */
+            uint64_t since_index; /* Subscribed without a break since this entry. */
             uint8_t channel;
             uint8_t topics; /* Bits: 1 << zhurnal.v1.NoticeTopic. */
             uint8_t digest_topics, digest_hour;
-            uint8_t device; /* Only a push has this field, with_day_texts and session. */
+            uint8_t device; /* Only push subscriptions use device, with_day_texts and session. */
             bool with_day_texts;
-            uint64_t digest_index; /* Its first digest begins after this entry. */
+            uint64_t digest_index; /* The first daily digest begins after this entry. */
             uint64_t session;
         } subscription;
         struct {
@@ -415,7 +420,7 @@ struct fact {
             uint64_t first_index; /* The through_index of the school's first DaysProgress. */
         } notifications;
         /* PrintoutRequested, PrintoutEnded, and the PrintoutIssued of a diary that was asked for.
-         * That of a page for the founder has no pupil. */
+         * The PrintoutIssued of a printout for the school's founder has pupil 0. */
         struct {
             uint64_t pupil;
             uint32_t to_day; /* The last day that a PrintoutIssued shows. */
@@ -425,23 +430,24 @@ struct fact {
         struct {
             uint8_t key[32]; /* Ed25519. */
         } witness;
-        /* TextsBlocked. A TextsErased repeats the facts of its block. */
+        /* TextsBlocked, which hides personal texts. A TextsErased copies these facts. */
         struct {
-            uint64_t person;       /* 0: anybody. */
-            uint64_t before_index; /* It is never above the index of the block. */
+            uint64_t person;       /* Whose texts are hidden. 0: anybody's. */
+            uint64_t before_index; /* Hides only earlier entries. At most the block's index. */
             uint8_t entry_id[16];
             uint32_t number;    /* Counts the school's blocks, from 1. */
             uint8_t categories; /* Bits: 1 << zhurnal.v1.TextCategory. */
-            uint8_t fact_count; /* How many facts the event has. 0 in all but its first. */
+            uint8_t fact_count; /* In the event's first fact: how many it has. Else 0. */
             bool has_entry_id;
-            bool is_of_level_12; /* Level 12 or later: see journal/erasure/text_uses.h. */
+            /* Recorded at level 12 or later, so it hides more texts (erasure/text_uses.h). */
+            bool is_of_level_12;
         } block;
         /* DataRequested, RequestAnswered. */
         struct {
-            uint64_t requester; /* 0: not known. It has the same offset as message.of. */
+            uint64_t requester; /* Who asks; 0: unknown. At the same offset as message.of. */
             uint64_t person;
-            uint64_t index; /* In an answer: the index of the request. */
-            uint16_t event; /* In an answer: the number of the request's event. */
+            uint64_t index; /* In a RequestAnswered: the index of the request's entry. */
+            uint16_t event; /* In a RequestAnswered: the request's number in that entry. */
             uint8_t request_kind, reason;
             uint32_t received_day;
         } request;
@@ -479,8 +485,8 @@ static inline bool fact_stood_at(const struct fact *fact, uint64_t index)
 /* Like fact_stood_at(), but a reader of the past gets blocks and subscriptions as they are now. */
 bool fact_counts_as_of(const struct fact *fact, uint64_t index);
 
-/* Undoes what the entries after last_index have done to the facts of a row, and returns how many
- * are left. Blocks stay as they are, and so does a single row, which has forgotten its past. */
+/* Undoes the changes of entries after last_index in a row, and returns how many facts are left.
+ * Blocks of texts are not changed, nor is a row that keeps only its newest fact. */
 size_t fact_cut_row(enum fact_row_kind kind, struct fact *list, size_t count, uint64_t last_index);
 
 static inline bool fact_row_equals(const struct fact_row *a, const struct fact_row *b)

@@ -16,15 +16,15 @@ struct loaded_row {
     bool is_changed;
     uint32_t unpacked;       /* How many facts are in the list while `packed` is not empty. */
     struct bytes packed;     /* The facts that are still packed. Borrowed from `row_cache`. */
-    uint64_t turn;           /* The last entry that asked for this row. */
+    uint64_t turn;           /* The value of facts->turn when an entry last asked for this row. */
     struct loaded_row *next; /* The next row in the same bucket. */
     struct loaded_row *next_changed; /* The list of changed rows, latest first. */
-    struct fact_list merged;         /* The result of merges_show() for this row. */
-    uint64_t merged_at;              /* When `merged` was made. 0: it has to be made again. */
+    struct fact_list merged;         /* The row with merges of persons applied (merges_show()). */
+    uint64_t merged_at;              /* A version number of `merged`. 0: it must be made again. */
 };
 
 enum {
-    /* An entry's memory limit depends on the next two constants, so they never change. */
+    /* The next two never change: they affect whether an entry reaches its memory limit. */
     ROOM_TO_GROW = 4,
     BUCKET_BITS_FIRST = 6,
 
@@ -119,15 +119,15 @@ static struct fact *read_row(struct facts *facts, struct arena *arena, const str
 
 /* ---- for cached parts of answers (cache.h) ---- */
 
-/* This key represents all days and lessons of a page: a cached part is made from hundreds of them,
- * and could not list each. No row has this key. */
+/* Makes one key for all days and lessons of a page. A cached part of an answer depends on hundreds
+ * of such rows, too many to list. No real row has this key. */
 static struct bytes encode_page(uint64_t school, uint64_t page, uint8_t key[FACTS_KEY_SIZE])
 {
     return encode_key(&(struct fact_row){.school = school, .kind = ROW_DAYS, .a = page}, key);
 }
 
-/* The page that the row names from fact number *at on; 0: none. A lesson that was voided may have
- * been held again on another page. */
+/* Returns the next page that the row belongs to, from fact number *at on, or 0. A lesson's row may
+ * have several, because a voided lesson may be recorded again on another page. */
 static uint64_t next_page(const struct loaded_row *row, size_t *at)
 {
     if (row->row.kind == ROW_DAYS) {
@@ -150,14 +150,14 @@ static void note_read(const struct facts *facts, const struct loaded_row *row)
     if (page != 0) {
         cache_note_row(facts->table.rows, encode_page(row->row.school, page, key));
     } else if (row->row.kind == ROW_LESSON) {
-        /* The row may get a page later, so the part is not cached. */
+        /* This lesson has no page yet, but may get one, so the answer must not be cached. */
         cache_note_search(facts->table.rows, encode_key(&row->row, key), 0);
     } else {
         cache_note_row(facts->table.rows, encode_key(&row->row, key));
     }
 }
 
-/* Returns the table for a write to this row. If the row has pages, the cache notes those. */
+/* Returns the table for writing this row. For a lesson or a day, the cache notes its page. */
 static struct checked_table table_for(const struct facts *facts, const struct loaded_row *row)
 {
     struct checked_table table = facts_table(facts, row->row.kind);
@@ -173,8 +173,8 @@ static struct checked_table table_for(const struct facts *facts, const struct lo
 
 /* ---- rows in memory ---- */
 
-/* Only the shared rows stay unpacked between entries. The others up to ROW_PERSON are counted as if
- * they did, because an entry must reach its memory limit at the same place as in old versions. */
+/* Only rows in `shared` stay unpacked between entries. Other kinds up to ROW_PERSON are charged as
+ * if they did, so that an entry hits its memory limit where it did in old versions. */
 static struct facts_rows *rows_of(struct facts *facts, enum fact_row_kind kind)
 {
     if (kind <= ROW_SUBJECT || kind == ROW_PAGES_OF || kind == ROW_MERGES) {
@@ -243,9 +243,8 @@ static bool unpack(struct facts *facts, struct loaded_row *loaded, uint32_t coun
     return true;
 }
 
-/* A row that is found in `row_cache` stays packed. The rows of persons and classes are cached only
- * if just their beginning is asked for. Most other reads are about a pupil or a guardian, and are
- * not repeated soon. */
+/* A row found in `row_cache` stays packed. A person's or class's row is put there only with
+ * only_beginning: most other reads are about a pupil or a guardian, and are not repeated soon. */
 static void fill_row(
     struct facts *facts, struct loaded_row *loaded, struct arena *arena, bool only_beginning)
 {
@@ -270,7 +269,7 @@ static void fill_row(
     }
 }
 
-/* Counts a row of `count` facts that is not in the entry's arena. False: txn has failed. */
+/* Charges the entry's memory limit for a row that is kept elsewhere. False: txn has failed. */
 static bool charge_row(struct facts *facts, size_t count)
 {
     if (arena_charge(facts->arena, COST_ROW + count * COST_FACT)) {
@@ -290,7 +289,7 @@ static bool note_use(struct facts *facts, struct loaded_row *loaded)
     return charge_row(facts, loaded->count);
 }
 
-/* NULL: txn has failed. */
+/* Reads a row from the database, and adds it to `rows`. NULL: txn has failed. */
 static struct loaded_row *read_stored_row(
     struct facts *facts, struct facts_rows *rows, const struct fact_row *row, bool only_beginning)
 {
@@ -344,7 +343,6 @@ static inline struct loaded_row *reach_row(
         : search_row(facts, row->kind, row->school, row->a, row->b, only_beginning);
 }
 
-/* Finds or reads a row, and unpacks all its facts. */
 static inline struct loaded_row *find_row(struct facts *facts, const struct fact_row *row)
 {
     struct loaded_row *loaded = reach_row(facts, row, false);
@@ -364,8 +362,8 @@ struct fact_list facts_stored(struct facts *facts, const struct fact_row *row)
     return list_of(find_row(facts, row));
 }
 
-/* The merged list depends on the row itself, and on the rows that facts->changes counts. Kinds
- * after ROW_LESSON also depend on the rows of the other ids, so their lists are not cached. */
+/* Returns the row with merges of persons applied, and reuses that until the row or facts->changes
+ * changes. Kinds after ROW_LESSON depend on other ids' rows too, so are never reused. */
 static struct fact_list show_merged(struct facts *facts, struct loaded_row *loaded)
 {
     uint64_t now = facts->turn + facts->changes + 1;
@@ -497,7 +495,7 @@ static bool grow(struct facts *facts, struct loaded_row *loaded)
     return true;
 }
 
-/* Returns the position after the last fact that the event has retired or added, or else the end. */
+/* Returns the position after the last fact that fact's event replaced or added, or the end. */
 static size_t place_of(const struct loaded_row *loaded, const struct fact *fact)
 {
     size_t at = loaded->count;
@@ -590,7 +588,7 @@ void facts_write(struct facts *facts)
 {
     uint8_t *packed = take_room(facts);
     if (facts->txn->status != STATUS_OK) {
-        return; /* The list of changed rows is kept, because they must still be undone. */
+        return; /* Keep the list of changed rows, because facts_undo() still needs it. */
     }
     for (struct loaded_row *loaded = facts->changed; loaded != NULL;
          loaded = loaded->next_changed) {

@@ -44,15 +44,15 @@ struct facts_merges {
     uint64_t as_of;
     bool is_read;
     bool has_any;
-    const struct fact *at; /* Row ROW_MERGES. */
+    const struct fact *at; /* The facts of the school's row ROW_MERGES. */
     size_t count;
-    uint64_t filter[16]; /* A bit for the hash of each id that a merge names. */
+    uint64_t filter[16]; /* A Bloom filter of all ids that a merge names. */
 };
 
 struct facts {
     struct txn *txn;
     struct checked_table table;
-    struct arena *arena; /* Borrowed; of the entry or the answer. */
+    struct arena *arena; /* Borrowed: the arena of the current entry or answer. */
     uint64_t school;
     /* A reader of the past sets this, and people.h then answers as of this index. 0: now. */
     uint64_t as_of;
@@ -67,9 +67,9 @@ struct facts {
     /* Set for an entry from feature level 10 on: rows that are read and not kept count against the
      * arena's limit too. So no entry can keep the validator busy for long. */
     bool counts_reads;
-    struct facts_rows own;       /* The rows that only this entry uses. */
-    struct facts_rows brief;     /* Rows of this entry too, but counted like `shared`. */
-    struct facts_rows shared;    /* The rows that all entries ask for again and again. */
+    struct facts_rows own;    /* The rows that only this entry uses. */
+    struct facts_rows brief;  /* Also this entry's rows, but charged to its limit like `shared`. */
+    struct facts_rows shared; /* The rows that all entries ask for again and again. */
     struct row_cache *row_cache; /* Packed rows that all entries share. May be NULL. */
     uint64_t turn;               /* Counts the calls of facts_next(). */
     uint64_t changes;            /* Counts the changes of rows whose kind is at most ROW_PUPIL. */
@@ -82,12 +82,12 @@ struct facts {
 void facts_init(struct facts *facts, struct txn *txn, struct checked_table table,
     struct arena *arena, uint64_t school);
 
-/* Initializes the facts for the validator of a log. The school's rows stay in `shared` and `kept`
- * from one entry to the next. Begin each entry with facts_next(). */
+/* Initializes the facts for the validator of a log. Often used rows stay in `shared` (unpacked) and
+ * in `kept` (packed) from one entry to the next. Begin each entry with facts_next(). */
 void facts_init_validator(
     struct facts *facts, struct checked_table table, struct arena *shared, struct row_cache *kept);
-/* Begins the next entry. The cached rows must be the same as in txn. The entry's arena counts them
- * as if it held them, so that its limit is reached at the same place on every node. */
+/* Begins the next entry. The cached rows must be the same as in txn. Their use is charged to the
+ * entry's arena, so that the entry reaches its memory limit at the same point on every node. */
 void facts_next(struct facts *facts, struct txn *txn, struct arena *arena, uint64_t school);
 /* Forgets the changes since facts_next(). Call it when the entry is refused. */
 void facts_undo(struct facts *facts);
@@ -110,8 +110,8 @@ struct fact_list facts_row_with_history(struct facts *facts, const struct fact_r
 /* Returns facts_row_with_history() for a row of the facts' own school. */
 struct fact_list facts_with_history(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b);
-/* The whole row as it is stored, with the ids that its events named. Only these facts can be
- * retired. */
+/* Returns the whole row as stored, without merges of persons applied. Only facts from this list may
+ * be passed to facts_retire(). */
 struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
 
 /* The usual way to read facts. The body runs for each fact of the row that is in force and has one
@@ -145,7 +145,6 @@ struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
 
 enum { ANY_KIND = 0 };
 
-/* Returns the rest of the list, beginning with `first`. */
 static inline struct fact_list facts_from(struct fact_list list, const struct fact *first)
 {
     return (struct fact_list){.at = first, .count = list.count - (size_t)(first - list.at)};
@@ -169,13 +168,13 @@ const struct fact *facts_newest(
 /* Does what facts_newest() does, in a list that the caller already has. */
 const struct fact *facts_newest_in(const struct facts *facts, struct fact_list list, uint16_t kind);
 
-/* The oldest fact in force of a kind, with the ids that its event named. The validator unpacks the
- * row only up to that fact: each entry asks this of long rows, and the fact is at their start. */
+/* Returns the oldest fact in force of a kind, without merges of persons applied. The validator
+ * unpacks the row only up to that fact, because each entry needs an early fact of long rows. */
 const struct fact *facts_first(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);
 
-/* Appends the fact to all its rows. With in_place, it goes directly after the facts that its event
- * has retired there. Returns false and adds nothing if one of the rows is full. */
+/* Appends the fact to all its rows. With in_place, it is inserted directly after the facts that its
+ * event has replaced there. Returns false and adds nothing if one of the rows is full. */
 bool facts_add(
     struct facts *facts, const struct fact *fact, const struct fact_rows *rows, bool in_place);
 /* Marks the fact in all its rows as replaced or voided by this event of the entry at `index`. */
@@ -191,34 +190,33 @@ const struct fact *facts_find(
 /* Writes the changed rows. txn must be a write transaction. Does nothing if txn has failed. */
 void facts_write(struct facts *facts);
 
-/* Calls each() for every fact of a row as the table has it, so changes in memory are not seen. It
- * keeps no fact, and notes nothing for the cache, because days.h has noted the page. Returns false
- * if each() has returned false, or txn has failed. */
+/* Calls each() for every fact of a stored row; changes in memory are not seen. The facts are freed
+ * afterwards. The read is not noted for the cache of answers, because days.h has noted the whole
+ * page. Returns false if each() has returned false, or txn has failed. */
 typedef bool (*facts_each_cb)(void *arg, const struct fact *fact);
 bool facts_scan(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, facts_each_cb each, void *arg);
 
-/* A walk over all rows of one kind in the order of their ids, such as every class. With `a`, it
- * covers every month of a person's messages. Changes in memory are not seen. */
+/* An iterator over all rows of one kind in the order of their ids. If `a` is not 0, it visits only
+ * rows with that first id, such as one person's months. Changes in memory are not seen. */
 struct facts_walk {
     struct facts *facts; /* Borrowed. */
     struct checked_walk walk;
     uint8_t from[FACTS_KEY_SIZE];
-    struct fact_row row; /* The current row, and below its stored value. */
+    struct fact_row row; /* The current row. `value` has its stored bytes. */
     struct bytes value;
     bool as_stored;    /* Set it after opening, to get the rows as facts_stored() gives them. */
-    bool is_of_merged; /* The walk covers several ids. `row` is then the next one to search. */
+    bool is_of_merged; /* The person has merged ids. `row` is then the next one to search. */
 };
 void facts_walk_open(struct facts_walk *walk, struct facts *facts, enum fact_row_kind kind,
     uint64_t a, uint64_t from_b);
 /* Opens a walk over all days of the school, for days.h. A cached part of an answer (cache.h) then
  * depends on all days of this page, even those without a row. Begin with facts_walk_seek(). */
 void facts_walk_days(struct facts_walk *walk, struct facts *facts, uint64_t page);
-/* The list is borrowed from the facts' arena. */
+/* Reads the next row. False: there is none. The list is borrowed from the facts' arena. */
 bool facts_walk_next(struct facts_walk *walk, struct fact_row *row, struct fact_list *list);
 /* Moves to this row, or else to the next existing one, and sets *row to the row that it found. */
 bool facts_walk_seek(struct facts_walk *walk, struct fact_row *row);
-/* Reads the facts of the current row. */
 bool facts_walk_read(struct facts_walk *walk, struct fact_list *list);
 void facts_walk_close(struct facts_walk *walk);
 

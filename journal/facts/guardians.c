@@ -121,7 +121,8 @@ struct guardians_walk guardians_walk_begin(
         .flags = flags};
 }
 
-/* A link may have many facts. The loop yields it at the fact in force, or else at its first. */
+/* Whether the loop yields the link at this fact. A link may have many facts, but is yielded once:
+ * at the fact in force, or else at its first. */
 static bool is_place_of(
     const struct guardians_walk *walk, const struct fact *fact, const struct guardian_link *link)
 {

@@ -23,8 +23,8 @@ enum link_state {
 struct guardian_link {
     uint64_t guardian, pupil;
     enum link_state state;
-    /* The GuardianLinked or GuardianUnlinked that gives the state. NULL: LINK_NONE or LINK_VOIDED.
-     */
+    /* The GuardianLinked or GuardianUnlinked that gives the state. It is NULL if the state is
+     * LINK_NONE or LINK_VOIDED. */
     const struct fact *fact;
 };
 
@@ -73,8 +73,8 @@ static inline uint8_t guardians_kind(struct guardian_link link)
     GUARDIANS_WALK (link, facts, pupil, day, WALK_TO_GUARDIANS | WALK_IN_ANY_STATE)
 
 /* Takes any fact of the person's ROW_PERSON. If the fact links somebody to a pupil, returns the
- * person's link to that pupil. It is for the rules of released levels, which must read the same
- * rows in the same order as before. */
+ * person's link to that pupil. It is for the rules of released feature levels: reads count against
+ * an entry's memory limit, so those rules must keep reading the same rows in the same order. */
 struct guardian_link guardians_link_by_fact(
     struct facts *facts, const struct fact *fact, uint64_t person, uint32_t day);
 

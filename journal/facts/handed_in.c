@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* A correction directly follows what it corrects, so the order of the row does not show the age. */
+/* Compares log positions. The row's order is no help: a correction follows what it corrects. */
 static bool is_newer(const struct fact *fact, const struct fact *than)
 {
     return than == NULL || fact->index > than->index ||
@@ -27,7 +27,7 @@ static void note_answer(struct handed_in *found, struct fact_list lesson, const 
     }
 }
 
-/* `fact` is a CommentAdded or a MarkSet, here and below. */
+/* In this function and the next ones, `fact` is a CommentAdded or a MarkSet. */
 static uint64_t pupil_of(const struct fact *fact)
 {
     return fact->kind == KIND(COMMENT_ADDED) ? fact->text.pupil : fact->mark.pupil;

@@ -4,8 +4,8 @@
  * Table `facts`, key: school u64 ‖ ROW_HOMEWORK_PUPILS u8 ‖ index u64 ‖ offset u64, of the
  * HomeworkSet; value: the pupils, u64 each.
  *
- * They are no facts, because facts count against the limit of an entry, and the counts of levels 1
- * to 9 are frozen. Threads: those of the facts' transaction. */
+ * They are not stored as facts, because facts count against an entry's memory limit, and that count
+ * must not change for feature levels 1 to 9. Threads: those of the facts' transaction. */
 #ifndef JOURNAL_FACTS_HOMEWORK_H
 #define JOURNAL_FACTS_HOMEWORK_H
 

@@ -1,8 +1,8 @@
 /* The classes and groups of a pupil who has several ids: merges_moves_of() of merges.h.
  *
- * The moves of two ids cannot simply be put together: the leaving of a double would take the pupil
- * out of the school. So this goes through the days on which anything changes. It copies a move of
- * the dropped id wherever the pupil would be elsewhere without it. */
+ * The moves of two ids cannot simply be put together: a PupilLeft of the duplicate id would take
+ * the pupil out of the school. So this goes through the days on which anything changes. It copies a
+ * move of the dropped (merged-away) id wherever the pupil would be elsewhere without it. */
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
@@ -56,7 +56,8 @@ static void add_begin(struct joining *j, const struct fact *begin, uint32_t day)
     merges_append(j->facts, j->all, &copy);
 }
 
-/* The new fact points to the dropped id's event with this end, or else to the merge. */
+/* Adds a fact by which the pupil leaves the class or group `owner` before `day`. It refers to the
+ * merged-away id's event for that leaving, or else to the merge. */
 static void add_end(struct joining *j, uint16_t kind, uint64_t owner, uint32_t day)
 {
     struct fact end = *j->merge;
@@ -74,7 +75,8 @@ static void add_end(struct joining *j, uint16_t kind, uint64_t owner, uint32_t d
     merges_append(j->facts, j->all, &end);
 }
 
-/* Whether the pupil is in the dropped id's class on that day. */
+/* Adds the change of class that this day needs, if any. Returns whether the pupil is then in the
+ * class of the id that was merged away. */
 static bool settle_class(struct joining *j, uint32_t day)
 {
     const struct fact *own = people_enrolment_in(j->facts, j->kept, day);
@@ -131,8 +133,8 @@ static void settle_day(struct joining *j, uint32_t day)
     }
 }
 
-/* Copies the individual plans. Marks count from every class and group that the dropped id was in,
- * even where the pupil is shown in another one. So each of them gets a copy of the merge. */
+/* Copies the dropped id's individual plans. Also adds a copy of the merge for each class and group
+ * of that id, because its marks there count even if the pupil is shown in another one. */
 static void add_the_rest(struct joining *j)
 {
     for (size_t i = 0; i < j->dropped.count; i++) {
@@ -168,7 +170,7 @@ static void join(struct facts *facts, const struct fact *merge, struct merges_li
     add_the_rest(&j);
 }
 
-/* Each merge is in the row of the id that it keeps, after the moves that were there before. */
+/* A merge is stored in the row of the surviving id, after the moves recorded before it. */
 struct fact_list merges_moves_of(struct facts *facts, uint64_t person)
 {
     const struct fact_row row = {.school = facts->school, .kind = ROW_PUPIL, .a = person};

@@ -132,7 +132,7 @@ static void merge_links(struct facts *facts, struct merges_list *list)
 
 /* ---- rows of one person ---- */
 
-/* A dropped id keeps its name: the journal says who wrote a message, and who was merged. */
+/* An id that was merged away shows only its name, for its messages and for the merge itself. */
 static struct fact_list show_dropped(struct facts *facts, struct fact_list stored)
 {
     struct merges_list list = {0};

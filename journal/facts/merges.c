@@ -128,7 +128,7 @@ const struct fact *merges_rename_fact(struct facts *facts, const struct fact *fa
     return copy != NULL ? copy : fact;
 }
 
-/* The line of the same attendance record about the same pupil; NULL: there is none. */
+/* Returns an earlier fact of the same attendance record about the same pupil, or NULL. */
 static struct fact *find_twin(struct fact *list, size_t count, const struct fact *fact)
 {
     for (size_t i = count; i > 0 && fact->kind == KIND(ATTENDANCE_TAKEN); i--) {
@@ -143,7 +143,7 @@ static struct fact *find_twin(struct fact *list, size_t count, const struct fact
     return NULL;
 }
 
-/* An attendance record that names both ids counts once. A pupil who came late was not absent. */
+/* If an attendance record names two ids of one pupil, one fact stays, and "late" beats "absent". */
 size_t merges_rename_all(struct facts *facts, struct fact *list, size_t count)
 {
     size_t left = 0;
@@ -174,7 +174,7 @@ void merges_append(struct facts *facts, struct merges_list *list, const struct f
 
 /* ---- events ---- */
 
-/* A message, and its copy from the first change on. */
+/* The state while ids in a message are replaced. `copy` is made at the first replacement. */
 struct renaming {
     struct facts *facts;
     uint64_t *kept;

@@ -13,7 +13,7 @@
 #include "journal/facts/facts.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-enum { MERGES_IDS_MAX = 16 }; /* For one person. The rule of PersonsMerged checks it. */
+enum { MERGES_IDS_MAX = 16 }; /* The most ids of one person. The validator checks it. */
 
 /* ---- ids ---- */
 
@@ -36,7 +36,7 @@ struct merges_ids merges_ids_of(struct facts *facts, uint64_t person);
 
 /* Returns the stored fact, or a copy in which dropped ids are replaced by kept ones. Takes NULL. */
 const struct fact *merges_rename_fact(struct facts *facts, const struct fact *fact);
-/* Does the same for an event. *kept, if not NULL, gets one of the kept ids that were put in. */
+/* Replaces merged-away ids in an event. *kept, if not NULL, gets one of the replacing ids. */
 const Zhurnal__V1__Event *merges_rename_event(
     struct facts *facts, const Zhurnal__V1__Event *event, uint64_t *kept);
 
@@ -60,7 +60,7 @@ static inline bool merges_exist(struct facts *facts)
     return facts->merges.has_any;
 }
 
-/* Whether a row of this kind may look different from how it is stored. */
+/* Whether the school's merges of persons may change how a row of this kind is shown. */
 static inline bool merges_concern(struct facts *facts, enum fact_row_kind kind)
 {
     const uint64_t kinds = 1U << ROW_CLASS | 1U << ROW_GROUP | 1U << ROW_PAGE | 1U << ROW_PAGES_OF |
@@ -74,10 +74,10 @@ static inline bool merges_concern(struct facts *facts, enum fact_row_kind kind)
 /* Returns the row as rules and readers see it, with the merges applied. */
 struct fact_list merges_show(
     struct facts *facts, const struct fact_row *row, struct fact_list stored);
-/* Puts the kept ids into facts of lessons. Returns how many facts are left. */
+/* Replaces merged-away ids in the facts of a lesson. Returns how many facts are left. */
 size_t merges_rename_all(struct facts *facts, struct fact *list, size_t count);
-/* Advances row->b to the first value, from row->b on, for which any id of the person row->a has a
- * row. Returns false if there is none. */
+/* Advances row->b to the next existing row, from row->b on, of the person row->a or of any id that
+ * was merged with him. Returns false if there is none. */
 bool merges_next_row(struct facts *facts, struct fact_row *row);
 
 /* A growing list of facts. If memory runs out, the transaction fails and nothing is added. */

@@ -36,7 +36,7 @@ static bool reads_work(const struct message_reader *reader)
         (reader->reads_all || people_is_at_work(reader->facts, reader->person, reader->today));
 }
 
-/* Level 1 accepted any number as a role. */
+/* The role is checked before the shift, because feature level 1 accepted any number as a role. */
 bool messages_key_names_role(const struct message_reader *reader, uint64_t role)
 {
     return reader->key_roles == 0 || (role <= ROLE(SYSTEM) && (reader->key_roles >> role & 1) != 0);
@@ -65,10 +65,12 @@ static uint32_t assignments_since(struct facts *facts, uint64_t person, uint32_t
     return roles;
 }
 
-/* A new message to a staff member names no role, so it may be meant for any of his assignments. */
+/* Whether the roles of the reader's certificate allow this work message. A new message to a staff
+ * member names no role, so the certificate must then name all roles that he has. */
 static bool key_reads_letter(const struct message_reader *reader, const struct fact *fact)
 {
-    /* The rules of released levels know no limited certificate, and must not read more rows. */
+    /* Without a limited certificate his roles are not read. Rows count against an entry's memory
+     * limit, so the rules of released feature levels must not read more of them. */
     if (fact->message.role != 0 || reader->key_roles == 0) {
         return messages_key_names_role(reader, fact->message.role);
     }
@@ -96,7 +98,7 @@ static bool is_addressee(const struct message_reader *reader, const struct fact 
         (!fact->message.is_of_work || (reads_work(reader) && key_reads_letter(reader, fact)));
 }
 
-/* The ways in which a reader gets a message, and those that a closed link takes from him. */
+/* Bits of enum message_way: how a reader gets a message, and which ways a closed link blocks. */
 struct ways {
     unsigned open, closed;
 };
@@ -123,7 +125,7 @@ bool messages_was_written_closed(struct facts *facts, const struct fact *fact)
     return conversations_of(facts, fact, &c) && conversations_blocked_message(facts, &c);
 }
 
-/* The teacher keeps what the guardian has written while the conversation was open. */
+/* In a closed conversation, the teacher keeps what the guardian wrote while it was open. */
 static bool is_closed_to_addressee(const struct message_reader *reader, const struct fact *fact)
 {
     struct conversation c;
@@ -183,8 +185,8 @@ bool messages_each_row(const struct message_reader *reader, messages_row_cb each
             ok = ok && each_row_of(facts, link.pupil, each, arg);
         }
     }
-    /* leads_class() checks that the assignment is in force. Voided ones are passed to it too,
-     * because level 12 has counted the rows that it reads for them. */
+    /* leads_class() checks that the assignment is in force. It gets voided ones too, because the
+     * rows that it reads for them count against an entry's memory limit at level 12. */
     FOR_EACH_FACT_WITH_HISTORY (
         assignment, facts_with_history(facts, ROW_PERSON, reader->person, 0)) {
         if (assignment->kind == KIND(CLASS_TEACHER_ASSIGNED) &&
@@ -284,7 +286,7 @@ bool messages_key_hides(
     if (key_roles == 0) {
         return false;
     }
-    /* As in a read call, a staff role counts only if the person has it. */
+    /* A staff role of the certificate counts only if the person has it, as in a read call. */
     const uint32_t held = assignments_since(reader->facts, reader->person, reader->today) |
         1U << role | 1U << ROLE(GUARDIAN) | 1U << ROLE(PUPIL);
     struct message_reader limited = *reader;
@@ -301,7 +303,7 @@ bool messages_is_withheld(const struct message_reader *reader, const struct fact
             (messages_ways(reader, sent) & WAY_WITH_CHILD) != 0);
 }
 
-/* A facts_walk would copy the person's rows again for each message of a list. */
+/* This avoids facts_walk, which would copy the person's rows again for each listed message. */
 bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t person)
 {
     struct fact_row row = {

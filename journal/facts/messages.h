@@ -6,8 +6,8 @@
  * closed conversation (conversations.h) gives the guardian only his own texts. What was written
  * while a link was closed stays closed for good.
  *
- * A person reads his letters of work in any role of the staff. A limited certificate gets each of
- * them only if it names the role to which the letter belongs.
+ * A person reads his work messages in any role of the staff. A certificate that is limited to some
+ * roles gets such a message only if it names the role to which the message belongs.
  *
  * `sent` is any fact of the message. Give the facts of now, also for a reader of the past.
  * Threads: those of the facts' transaction. */
@@ -22,7 +22,7 @@ enum { MESSAGES_WITHDRAW_MS = 24 * 60 * 60 * 1000 };
 enum message_audience {
     AUDIENCE_PERSON = 1 << 0,    /* The person in `of` reads it. */
     AUDIENCE_GUARDIANS = 1 << 1, /* That person's guardians read it, unless they are restricted. */
-    AUDIENCE_OF_CLASS = 1 << 2,  /* `of` is a class, and those two bits apply to each pupil. */
+    AUDIENCE_OF_CLASS = 1 << 2,  /* `of` is a class. The bits above apply to each of its pupils. */
     AUDIENCE_CLASS_TEACHER = 1 << 3,
 };
 
@@ -30,7 +30,7 @@ enum message_audience {
 enum message_way {
     WAY_IN_PERSON = 1 << 0,   /* The reader has written the message, or it is for him. */
     WAY_AS_GUARDIAN = 1 << 1, /* It is for the guardians of his child, and not for the child. */
-    WAY_WITH_CHILD = 1 << 2,  /* His child has written it, or it is for the child. */
+    WAY_WITH_CHILD = 1 << 2,  /* The reader's child has written or received the message. */
     WAY_AS_CLASS_TEACHER = 1 << 3,
 };
 
@@ -42,7 +42,7 @@ struct message_reader {
     uint32_t key_roles;    /* The roles that a limited certificate names. 0: it is not limited. */
     uint32_t today;
     bool reads_all;      /* An auditor asks: neither a dismissal nor a withdrawal hides a text. */
-    bool is_of_level_12; /* Set for the rules of level 12, where no conversation is closed. */
+    bool is_of_level_12; /* Set by the validator up to level 12: no conversation is closed. */
 };
 
 /* Returns the enum message_way bits by which the reader gets the message. 0: he may not read it. */
@@ -51,7 +51,7 @@ unsigned messages_ways(const struct message_reader *reader, const struct fact *s
 unsigned messages_ways_by_fact(const struct message_reader *reader, const struct fact *fact);
 /* Whether this fact would give the reader the message, but a closed link prevents that. */
 bool messages_is_closed_by_fact(const struct message_reader *reader, const struct fact *fact);
-/* Does what messages_is_closed_by_fact() does, for all facts of the message. */
+/* Whether the reader does not get the message, and only a closed guardian link prevents it. */
 bool messages_is_closed(const struct message_reader *reader, const struct fact *sent);
 /* Whether the addressee of this fact never got the text, because the conversation was closed. */
 bool messages_was_written_closed(struct facts *facts, const struct fact *fact);
@@ -75,10 +75,11 @@ const struct fact *messages_of_action(struct facts *facts, const struct fact *ac
 
 /* False: the reader has a limited certificate that does not name this zhurnal.v1.Role. */
 bool messages_key_names_role(const struct message_reader *reader, uint64_t role);
-/* False: the reader's limited certificate does not get the message that this action refers to. */
+/* Whether the reader's certificate, if limited to some roles, allows the message that `action`,
+ * such as a MessageRead, refers to. */
 bool messages_key_knows_action(const struct message_reader *reader, const struct fact *action);
-/* Whether the reader gets the message, but would not get it through a certificate with these
- * key_roles. The reader itself has no limits. `role` is the one in which he acts. */
+/* Whether the reader gets the message, but would not get it through a certificate that is limited
+ * to key_roles. `reader` itself must have no such limit. `role` is the role in which he acts. */
 bool messages_key_hides(const struct message_reader *reader, const struct fact *sent,
     uint32_t key_roles, uint32_t role);
 

@@ -7,9 +7,10 @@
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
 
-enum { AGAIN_DAYS = 7 }; /* A diary that was printed on a Friday may be missed on Monday. */
+/* Days in which a diary may be printed again: a loss on Friday may be seen only on Monday. */
+enum { AGAIN_DAYS = 7 };
 
-/* Each row holds its newest fact alone. */
+/* Returns the row's only fact if it has this kind, or NULL. These rows keep only the newest. */
 static const struct fact *find(struct fact_list list, uint16_t kind)
 {
     return list.count > 0 && list.at[0].kind == kind ? &list.at[0] : NULL;
@@ -39,8 +40,8 @@ uint32_t notifications_rests_until(
     return civil_day_of_number(began + NOTIFICATIONS_REST_DAYS);
 }
 
-/* A link that is newer than the address has followed a restriction, or the end of another link. The
- * new link does not make the address valid again. */
+/* If the guardian link is newer than the calendar address, the guardian was restricted or unlinked
+ * in between. That ended the address, and the new link does not make it valid again. */
 const struct fact *notifications_calendar(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today)
 {
@@ -92,7 +93,7 @@ const struct fact *notifications_printout(struct facts *facts, uint64_t pupil)
     return find(facts_with_history(facts, ROW_PRINTOUT, pupil, 0), KIND(PRINTOUT_REQUESTED));
 }
 
-/* As with a calendar address, a newer link does not revive the request. */
+/* A guardian who lost the link and was linked again does not get his old request back. */
 bool notifications_printout_has_ended(struct facts *facts, const struct fact *asked, uint32_t today)
 {
     const uint64_t author = merges_kept(facts, asked->author);

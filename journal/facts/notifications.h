@@ -19,7 +19,7 @@ static inline uint64_t notifications_place(uint32_t channel, uint32_t device)
 const struct fact *notifications_subscription(struct facts *facts, uint64_t person, uint64_t place);
 
 enum { NOTIFICATIONS_REST_DAYS = 7 };
-/* The second id of the ROW_SUBSCRIPTION that holds the channel's AddressRested. */
+/* Returns the second id of the ROW_SUBSCRIPTION that records a pause of this channel's address. */
 static inline uint64_t notifications_rest_key(uint8_t channel)
 {
     return UINT32_MAX + UINT64_C(1) + channel;
@@ -33,15 +33,15 @@ uint32_t notifications_rests_until(
  * or NULL. */
 const struct fact *notifications_calendar(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today);
-/* Senders have claimed the notifications up to this index. 0: they have not begun. */
+/* Returns the index up to which front ends have taken on sending notifications, or 0. */
 uint64_t notifications_through(struct facts *facts);
 /* The newest DigestProgress of this hour; NULL: there is none. */
 const struct fact *notifications_digests(struct facts *facts, uint32_t hour);
 /* The newest DaysProgress, and its through_index. NULL and 0: there is none. */
 const struct fact *notifications_days(struct facts *facts);
 uint64_t notifications_days_through(struct facts *facts);
-/* Returns the entry after which the subscription's next digest begins, if the digests of its hour
- * are claimed up to through_index. So a change of the hour loses nothing, and repeats nothing. */
+/* Returns the entry after which the subscription's next digest begins, if digests of its hour are
+ * sent up to through_index. So changing the hour skips no entry, and repeats none. */
 uint64_t notifications_digest_start(const struct fact *subscription, uint64_t through_index);
 /* Returns the PrintoutRequested in force, or NULL if nobody wants this pupil's diary printed. */
 const struct fact *notifications_printout(struct facts *facts, uint64_t pupil);

@@ -39,8 +39,8 @@ static inline uint64_t begin_with(uint64_t word, const void *bytes, size_t size)
     return word;
 }
 
-/* The events of an entry follow each other, and many have the same size. So the next fact is
- * predicted at the same distance as that between the last two. words: those of the last fact. */
+/* Predicts the next fact in `words`, which hold the last one. Events of an entry often have one
+ * size, so the offset and the event number are expected to grow as much as they did last time. */
 static inline void expect(uint64_t words[WORDS], const struct fact *last, const struct fact *before)
 {
     const struct fact *from = last->index == before->index ? before : last;
@@ -70,12 +70,12 @@ static uint8_t *put_fact(uint8_t *at, const struct fact *fact, uint64_t expected
 {
     const fact_word *words = (const fact_word *)fact;
     unsigned differing =
-        0; /* A bit for each word. A branch for each would often be guessed wrong. */
+        0; /* A bit for each word that differs. This avoids mispredicted branches. */
 #pragma GCC unroll 16
     for (unsigned i = 0; i < WORDS; i++) {
         differing |= (unsigned)(words[i] != expected[i]) << i;
     }
-    differing |= differing == 0; /* Even a fact that is as expected stores one word. */
+    differing |= differing == 0; /* The format needs one word, even if none differs. */
     uint8_t *last;
     do {
         unsigned i = (unsigned)__builtin_ctz(differing);

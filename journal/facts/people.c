@@ -167,7 +167,7 @@ const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t ro
     return NULL;
 }
 
-/* At level 1 any role could be granted. */
+/* A grant may name any role, such as a pupil's, because feature level 1 did not check that. */
 enum people_rank people_rank_of_grant(const struct fact *grant)
 {
     switch (grant->role.role) {
@@ -188,7 +188,7 @@ enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t
     enum people_rank highest = RANK_OF_OTHERS;
     FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
         uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
-        /* A dismissal lowers no rank, because voiding it gives the role back to the account. */
+        /* Dismissals are ignored: voiding one would give the role back to the account. */
         if (grants_role_on(facts, list, fact, first) && people_rank_of_grant(fact) > highest) {
             highest = people_rank_of_grant(fact);
         }
@@ -314,7 +314,7 @@ static bool has_left_since(
     return false;
 }
 
-/* The same as people_is_forestalled(), for a move that was found in its group's row. */
+/* Whether the pupil left the school before this move, which is from a group's row, took effect. */
 static bool is_forestalled_in_group(struct facts *facts, const struct fact *move)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PUPIL, move->move.pupil, 0);
@@ -326,8 +326,8 @@ static bool is_forestalled_in_group(struct facts *facts, const struct fact *move
     return false;
 }
 
-/* From feature level 10 on, a move that was planned for after a pupil's leaving does not take him
- * out of a group that he has joined again. */
+/* From feature level 10 on, a group move that was planned for a day after the pupil left the school
+ * is ignored. Otherwise it could remove him from a group that he has joined again. */
 const struct fact *people_in_group(
     struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day)
 {
@@ -352,8 +352,8 @@ static const struct fact *year_of(struct facts *facts, const struct fact *group)
     return NULL;
 }
 
-/* Groups are formed in August too, when their pupils are still in the classes of the year before.
- */
+/* A pupil's class is taken from the year's first day at the earliest: a group may be formed in
+ * August, when its pupils are still in last year's classes. */
 bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t class_id, uint32_t day)
 {
     const struct fact_list list = facts_with_history(facts, ROW_GROUP, group, 0);

@@ -35,10 +35,10 @@ const struct fact *people_role(struct facts *facts, uint64_t person, uint32_t ro
 enum people_rank { RANK_OF_OTHERS, RANK_OF_OFFICE, RANK_OF_HEAD };
 /* The rank that a RoleGranted or an ActingHeadAppointed gives. */
 enum people_rank people_rank_of_grant(const struct fact *grant);
-/* The highest rank that the person has on that day, or is to get later. An acting head is of the
- * office. */
+/* Returns the highest rank that the person has on that day, or is to get later. An acting head has
+ * only RANK_OF_OFFICE. */
 enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t day);
-/* Like people_rank_from(), but ignores dismissals. The founder's acting head counts as a head. */
+/* Like people_rank_from(), but RANK_OF_HEAD is only for the founder's head or acting head. */
 enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, uint32_t day);
 /* Whether a later RoleRevoked of the same person ends this grant. It does not end the grants that
  * begin after its last day. */
@@ -46,11 +46,11 @@ bool people_revokes(const struct fact *revoked, const struct fact *granted);
 
 /* Whether an assignment with these days gives rights today. to_day 0: it has no end. */
 bool people_assignment_is_near(uint32_t from_day, uint32_t to_day, uint32_t today);
-/* Whether the person has an office role today, or an assignment or substitution that is near. */
+/* Whether the person has an office role today, or an assignment or substitution within 14 days. */
 bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today);
 
-/* Returns the PupilLeft by which the pupil left before the day of this move, or NULL. An example is
- * a move to the class of the next school year. `list` is the pupil's row, which has the move. */
+/* Returns the PupilLeft that cancels this planned move, such as one into next year's class, because
+ * the pupil left before its day. Otherwise NULL. `list` is the pupil's row, which has the move. */
 const struct fact *people_forestalling(
     const struct facts *facts, struct fact_list list, const struct fact *move);
 static inline bool people_is_forestalled(
@@ -70,7 +70,7 @@ uint64_t people_entered(const struct fact *fact);
 /* Returns the GroupJoined by which the pupil is in the group on that day, or NULL. */
 const struct fact *people_in_group(
     struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day);
-/* Whether the group is one of this class on this day: all who have joined it came from there. */
+/* Whether the group belongs to this class on this day: all its pupils have come from the class. */
 bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t class_id, uint32_t day);
 /* Returns the last day of an IndividualPlanSet, or 0 if it is open. A plan without an end is for
  * its school year, and ends at the next year's first day minus 1, which may be no real date. */
@@ -106,8 +106,8 @@ const struct fact *dismissals_next(struct facts *facts, uint64_t person, const s
 /* Whether the person has left before this day, and is not back yet. */
 bool dismissals_is_gone(struct facts *facts, uint64_t person, uint32_t day);
 
-/* The earlier of to_day and the last day that dismissals leave to the assignment. 0 is open. The
- * result may be before the assignment's first day: then the assignment never begins. */
+/* Returns the assignment's last day: to_day, or an earlier day if a dismissal ends it. 0 means no
+ * end. The result may be before the assignment's first day: then the assignment never begins. */
 uint32_t dismissals_cut(struct facts *facts, const struct fact *assignment, uint32_t to_day);
 /* False: because of a dismissal the assignment gives no right on this day, even to past lessons. */
 bool dismissals_allow(struct facts *facts, const struct fact *assignment, uint32_t day);

@@ -10,14 +10,14 @@
 
 struct journal_progress {
     uint64_t index;              /* The last record that was applied. */
-    uint8_t digest[SHA256_SIZE]; /* The running digest up to it. */
+    uint8_t digest[SHA256_SIZE]; /* The hash over all records up to `index`. */
     uint32_t level;              /* The feature level that validates the next entry. */
     uint32_t clock_epoch;
-    /* The last command's recorded_at. Only a ClockReset, which opens a new clock epoch, may be
-     * stamped earlier. */
+    /* When the last entry was recorded. The next entry may have an earlier time only if it is a
+     * ClockReset, which opens a new clock epoch. */
     int64_t last_stamp_ms;
-    /* The cluster's epoch, and the index of the membership that began it. A restored cluster has a
-     * new one. */
+    /* The cluster's epoch, which changes at each restore or recovery, and the index of the
+     * membership record that began it. */
     uint64_t epoch, epoch_index;
 };
 

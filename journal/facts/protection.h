@@ -7,7 +7,7 @@
 /* Below feature level 11 it is never on, and no row is read. */
 bool protection_holds(struct facts *facts, uint32_t day);
 
-/* The fields are those of zhurnal.v1.Protection. */
+/* Whether two-factor sign-in is on, since which day, and on which day that changes next. */
 struct protection {
     bool on;
     uint32_t since_day, changes_day;

@@ -30,23 +30,23 @@ struct question {
     bool is_late; /* The last day for answers is over. */
 };
 
-/* Stores the places of an accepted question. It writes at once. */
+/* Stores how many pupils each choice of an accepted question can take. It writes at once. */
 void questions_put_places(
     struct facts *facts, uint64_t index, uint32_t event, const Zhurnal__V1__MessageSent *sent);
 
-/* The message must be in an earlier entry. If it is no question, it has no choices or answers. */
+/* Loads a question, which must be in an earlier entry. Other messages get no choices or answers. */
 struct question questions_open(struct facts *facts, const struct fact *sent, uint32_t today);
 
 /* Whether the message went to this pupil's family, and the pupil is still in the school. */
 bool questions_asks(const struct question *q, uint64_t pupil);
-/* Whether the pupil is the guardian's child today, and was not closed to him when it was sent. */
+/* Whether the guardian's link to the pupil is open today, and was not closed at the sending. */
 bool questions_has_guardian(
     const struct question *q, uint64_t guardian, uint64_t pupil, uint32_t today);
 
 /* The newest ChoiceMade for the pupil among the first `count` of them. NULL: there is none. */
 const struct fact *questions_last_answer(const struct question *q, uint64_t pupil, size_t count);
-/* Whether the pupil's other guardians are notified of this item of `answers`. They are not for a
- * guardian's first answer, because a notification for each answer would double the SMS. */
+/* Whether the pupil's other guardians are notified of this item of `answers`. A guardian's first
+ * answer notifies nobody, because a notification for each answer would double the number of SMS. */
 bool questions_is_news(const struct question *q, const struct fact *answer);
 /* Returns the pupil's choice in force, from 1, or 0 if there is none. */
 uint32_t questions_choice_of(const struct question *q, uint64_t pupil);
@@ -54,8 +54,8 @@ uint32_t questions_choice_of(const struct question *q, uint64_t pupil);
 bool questions_awaits_answer(const struct question *q, uint64_t pupil);
 /* Returns how many places are still free. Call it only for a choice with limited places. */
 uint32_t questions_places_left(const struct question *q, uint32_t choice);
-/* A new answer may get the place of a pupil who has left. It then ends that pupil's answer for
- * good. Returns the position of that one in `answers`, from 1. 0: the new answer ends none. */
+/* A new answer may take a limited place from a pupil who has left, and so end that pupil's answer
+ * for ever. Returns the ended answer's position in `answers`, from 1, or 0 for none. */
 uint16_t questions_answer_to_end(const struct question *q, uint64_t pupil, uint32_t choice);
 /* Whether the guardian has used up QUESTIONS_ANSWERS_MAX for this pupil. */
 bool questions_has_too_many_answers(const struct question *q, uint64_t guardian, uint64_t pupil);

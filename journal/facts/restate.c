@@ -86,7 +86,8 @@ static void put_comment(Zhurnal__V1__CommentAdded *added, const struct fact *fac
     added->text_part = part;
 }
 
-/* Level 1 corrected pupils singly, so the attendance in force may consist of several events. */
+/* Whether `fact` is an absence or lateness in this attendance record. It may come from another
+ * event, because feature level 1 corrected each pupil separately. */
 static bool is_exception_of(const struct fact *fact, const struct fact *roll)
 {
     return fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil != 0 &&

@@ -8,10 +8,10 @@
 #include "journal/facts/facts.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* said: an EntryCorrected. fact: the one that it names, or the one that it has left. Day, ids and
- * all other values are the fact's. Where that is NULL or of another kind than the value, they are
- * 0, and the validator refuses the event. Homework lacks its pupils (homework.h) and attachments:
- * no fact has them.
+/* Builds the whole event from the EntryCorrected `said`. `fact` is the corrected fact, or the one
+ * that `said` has stored. It gives the day, the ids and all other values. If it is NULL or of
+ * another kind than the new value, they are 0, and the validator refuses the event. Homework lacks
+ * its pupils (homework.h) and attachments, because no fact has them.
  *
  * The event is in the facts' arena, and borrows from `said`. NULL: `said` has no reference or no
  * value, or the transaction has failed. */

@@ -12,8 +12,8 @@ enum {
     SLOT_BITS = 17,
     SLOTS = 1 << SLOT_BITS,
     ROWS_MAX = SLOTS / 4 * 3,
-    /* Clients choose the ids, and could make searches long. So a row is not cached if this many
-     * slots are taken. */
+    /* A search checks at most this many slots, and a row that finds none free is not cached.
+     * Clients choose the ids, and could otherwise make searches long. */
     PROBES = 64,
     PLACE_BITS = 20, /* The lower bits of a slot: an index in row_cache_memory.words. */
     WORD = sizeof(uint64_t),
@@ -25,7 +25,7 @@ static_assert(ROW_CACHE_BYTES / WORD <= 1 << PLACE_BITS, "a slot can name every 
 struct cached_row {
     uint64_t school, a;
     uint16_t kind;
-    bool is_dropped; /* Its slot is reserved for the same key. */
+    bool is_dropped; /* The row is stale. Its slot stays reserved for the same key. */
     uint32_t size;
     uint8_t value[];
 };
@@ -49,8 +49,8 @@ void row_cache_deinit(struct row_cache *cache)
     row_cache_init(cache);
 }
 
-/* The block is not freed: after a free() of this size, glibc would keep more of all freed
- * memory. */
+/* Empties the cache, but keeps its memory. After a free() of this size, glibc would return less of
+ * all freed memory to the system. */
 void row_cache_forget(struct row_cache *cache)
 {
     if (cache->count > 0) {

@@ -13,7 +13,7 @@
 #include "journal/facts/row_cache.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-enum { ROW_PREFETCH_MAX = 64 }; /* The validator waits for any further rows. */
+enum { ROW_PREFETCH_MAX = 64 }; /* The most rows that are prefetched for one entry. */
 
 struct row_prefetch {
     const struct row_cache *cache;

@@ -3,7 +3,7 @@
 #include "base/integer.h"
 #include "journal/facts/row.h"
 
-/* These keys sort after the sums, so the rows that every transaction reads stay on one page. */
+/* These keys sort last in the table, so the rows that every transaction reads share a page. */
 enum { PREFIX = 0xF0, KEY_SIZE = 1 + 8, ROW_SIZE = 8 };
 
 void setting_entries_add(struct txn *txn, struct checked_table table, uint64_t index)

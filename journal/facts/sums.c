@@ -114,8 +114,8 @@ static struct bytes first_key(const struct sums *sums, uint64_t part, uint8_t ke
     return bytes_of(key, PART_SIZE);
 }
 
-/* A walk goes from leaf page to leaf page, so it can read a damaged page that a search from the
- * root takes for a branch. So the first row of each page is also searched from the root. */
+/* A cursor moves from one leaf page of LMDB to the next, so it may read a damaged page that a
+ * search from the root mistakes for a branch. So each page's first row is also looked up by key. */
 static bool is_found_from_root(struct txn *txn, const struct sums *sums, struct bytes before,
     struct bytes key, struct bytes value)
 {
@@ -204,8 +204,8 @@ void sums_close(struct sums *sums)
     atomic_store(&sums->unchecked, 0);
 }
 
-/* Nothing is written to a part before this check. So a write transaction has not changed its sum
- * yet, and no new sum lies between it and the next part. Two threads may do the same work. */
+/* Scans a part once, before any write to it. So even in a write transaction its sum is unchanged,
+ * and no new sum lies between it and the next part. Two threads may do the same scan. */
 static uint64_t check(struct txn *txn, struct sums *sums, struct sums_part *first)
 {
     uint64_t part = first->part;
@@ -219,11 +219,11 @@ static uint64_t check(struct txn *txn, struct sums *sums, struct sums_part *firs
     return bytes;
 }
 
-/* Returns the part, among those that existed at the start, whose scan covers this key. */
+/* Returns the group of rows, of those present at the process's start, whose scan covers the key. */
 static struct sums_part *find_part(const struct sums *sums, struct bytes key)
 {
     uint64_t part = part_of(sums, key);
-    size_t low = 0; /* The first one is part 0. */
+    size_t low = 0; /* parts[0] is always part 0, so it is never above `part`. */
     for (size_t high = sums->count; high - low > 1;) {
         size_t middle = low + (high - low) / 2;
         if (sums->parts[middle].part <= part) {

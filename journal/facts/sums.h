@@ -2,8 +2,8 @@
  * after a write that the disk has lost. The sum of its part does.
  *
  * A part is the rows whose keys begin with the same u64, but for its last `shift` bits: a school,
- * or 65,536 indexes. Its sum adds a mix of each row's checksum. A write subtracts the row that it
- * finds, and adds the new one. So a stale row stays visible after it was overwritten. The sums
+ * or 65,536 indexes. Its sum adds a hash of each row's checksum. A write subtracts the row that it
+ * finds, and adds the new one. So the sum stays wrong even if a stale row is overwritten. The sums
  * are in the table `state`, and commit with the rows:
  *
  *     key: SUMS_KEY_FIRST + the table's number u8 ‖ part u64    value: sum u64
@@ -33,8 +33,9 @@ struct sums {
     struct checked_table rows;  /* The table, without these sums. */
     struct checked_table state; /* Where the sums are stored. */
     uint8_t number;
-    unsigned shift;  /* SUMS_ONE_PART: all rows are one part. */
-    bool only_grows; /* No row is ever replaced. */
+    /* Keys that differ only in this many low bits share a sum. SUMS_ONE_PART: all rows do. */
+    unsigned shift;
+    bool only_grows; /* Rows are only added to this table, and never replaced. */
     /* The parts that existed when the process started, in order. */
     struct sums_part *parts;
     size_t count;
@@ -50,14 +51,14 @@ struct sums {
 void sums_open(struct txn *txn, struct sums *sums);
 void sums_close(struct sums *sums);
 
-/* Scans the part of this key, if nobody has since the start. */
+/* Checks the sum of the rows around this key, unless that was done since the process started. */
 void sums_check_first(struct txn *txn, struct sums *sums, struct bytes key);
 /* True if sums_check_first() has nothing to do for this key. */
 bool sums_is_checked(const struct sums *sums, struct bytes key);
 
 /* ---- for checked.c ---- */
 
-/* A row with this checksum is added, or removed. */
+/* These update the sum when a row with this checksum is added, or removed. */
 void sums_add(struct txn *txn, struct sums *sums, struct bytes key, uint32_t checksum);
 void sums_subtract(struct txn *txn, struct sums *sums, struct bytes key, uint32_t checksum);
 
@@ -67,8 +68,8 @@ void sums_subtract(struct txn *txn, struct sums *sums, struct bytes key, uint32_
 void sums_begin(struct sums *sums);
 void sums_write(struct txn *txn, struct sums *sums);
 
-/* Scans from *part on, which is 0 or what the call before has left there. Returns the bytes that it
- * has read. *part is 0 at the end of the table. Damage fails txn, as in checked.h. */
+/* Checks one group of rows against its sum, and advances *part. Begin with 0; it is 0 again at the
+ * end of the table. Returns the bytes that it has read. Damage fails txn, as in checked.h. */
 uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part, bool reads_ahead);
 /* Does what sums_scan() does, for the first part that is unchecked since the start, if any. */
 uint64_t sums_scan_unchecked(struct txn *txn, struct sums *sums);

@@ -12,7 +12,7 @@ enum {
     OF_DAY = 'D',
     OF_CHANGE = 'C',
     PREFIX_SIZE = 8 + 1 + 1,
-    VALUE_SIZE = SHA256_SIZE + 8 * 8, /* No row is larger. */
+    VALUE_SIZE = SHA256_SIZE + 8 * 8, /* The size of the largest value. */
 };
 
 /* ---- keys ---- */
@@ -22,7 +22,7 @@ struct key {
     size_t size;
 };
 
-/* sha256 may be NULL. */
+/* Builds the key of a row from its letter (see file_rows.h), and sha256 unless that is NULL. */
 static struct key key_of(uint64_t school, uint8_t letter, const uint8_t *sha256)
 {
     struct key key;
@@ -191,7 +191,7 @@ static void note_stored(struct facts *facts, const struct file_event *noted)
         note_sent(facts, stored->uploader, noted->event->day,
             file_rows_family_cost(facts, stored, &state));
     }
-    /* If the staff uploads a family's file too, it is added again, so that backups include it. */
+    /* Backups omit families' files. If the staff uploads the same file, it is added again. */
     if (state.stored_index != 0 && state.of_family && !stored->of_family) {
         count_file(facts, &state, false);
         state.stored_index = 0;
@@ -204,7 +204,7 @@ static void note_stored(struct facts *facts, const struct file_event *noted)
     }
     state.changed_index = noted->index;
     state.was_of_staff = state.was_of_staff || !stored->of_family;
-    /* ListFiles names the uploader of the staff's files, and must name no family. */
+    /* ListFiles shows who uploaded a staff file, so a family's upload must not replace that. */
     if (state.of_family == (bool)stored->of_family) {
         state.uploader = stored->uploader;
         state.uploaded_at_ms = noted->recorded_at_ms;
@@ -303,7 +303,7 @@ void file_rows_note(struct facts *facts, const struct file_event *noted)
 
 /* ---- walks ---- */
 
-/* An EntryCorrected changes only the text, so its attachments are those of the whole event. */
+/* An EntryCorrected changes only a homework's text, so the key is that of the HomeworkSet. */
 static struct key key_of_fact(uint64_t school, const uint8_t *sha256, const struct fact *fact)
 {
     return fact->kind == KIND(HOMEWORK_SET) && fact->text.whole_index != 0
@@ -318,7 +318,7 @@ bool file_rows_names(
     return get(facts, &key).rest.size > 0;
 }
 
-/* The id of a work that was voided may be used again at another lesson. */
+/* Returns the work's lesson as of `index`. A voided work's id may be reused at another lesson. */
 static uint64_t lesson_of_work(struct facts *facts, uint64_t work, uint64_t index)
 {
     uint64_t lesson = 0;

@@ -9,9 +9,9 @@
  *     D person                        a day, and what this pupil or guardian has uploaded on it
  *     C index ‖ event, in school 0    a file that was stored or deleted there
  *
- * They are no facts, because facts count against the limits of an entry: homework of levels 1 to 9
- * may have attachments, and its costs are frozen. So nothing here takes memory from the arena, and
- * the events of one entry do not see each other's rows.
+ * They are not facts, because facts count against the limits of an entry: homework of levels 1 to 9
+ * may have attachments, and its counted memory must not change. So nothing here takes memory from
+ * the arena, and the events of one entry do not see each other's rows.
  *
  * Threads: those of the facts' transaction. Failures are the transaction's. */
 #ifndef JOURNAL_FILES_FILE_ROWS_H
@@ -24,11 +24,11 @@
 enum { FILE_KEY_SIZE = 8 + 1 + 1 + SHA256_SIZE + 8 + 8 };
 
 struct file_state {
-    struct stored_file file; /* If the file is deleted, the generation is the next upload's. */
+    struct stored_file file; /* If the file is deleted, `generation` is for its next upload. */
     uint64_t stored_index;   /* The nodes have the file since this entry. 0: they do not. */
-    uint64_t head_index;     /* The last deletion by a head or an erasure; 0: there was none. */
-    uint64_t changed_index;  /* The last entry that uploaded, named or deleted it. */
-    uint64_t uploader;       /* This field and the next are of the last upload. */
+    uint64_t head_index;    /* The entry of the last deletion by the head or by an erasure, or 0. */
+    uint64_t changed_index; /* The last entry that uploaded, named or deleted it. */
+    uint64_t uploader;      /* Who made the last upload. uploaded_at_ms says when. */
     int64_t uploaded_at_ms;
     bool of_family;    /* Only pupils and guardians have uploaded it since its last deletion. */
     bool was_of_staff; /* The staff has uploaded it at any time, so a backup may have it. */
@@ -55,7 +55,7 @@ uint64_t file_rows_upload(struct facts *facts, const uint8_t sha256[SHA256_SIZE]
 /* The size and the number of the files that the school has now. */
 struct file_use {
     uint64_t bytes, count;
-    uint64_t family_bytes, family_count; /* These are a part of the two above. */
+    uint64_t family_bytes, family_count; /* The families' share of `bytes` and `count`. */
 };
 struct file_use file_rows_use(struct facts *facts);
 

@@ -6,7 +6,7 @@
 #include "journal/facts/messages.h"
 #include "journal/model/pages.h"
 
-/* Returns the actor in the form that facts/messages.h needs. */
+/* Describes the actor as a reader of messages, for the functions of facts/messages.h. */
 struct message_reader addressees_actor(const struct reading *reading);
 
 /* Returns a new Correspondent with the person's name, or NULL if there is no memory. */

@@ -150,7 +150,7 @@ int attachments_open(struct reading *reading, const uint8_t sha256[SHA256_SIZE],
             "no homework, handed-in work or message that this person may read has a file with "
             "this hash");
     }
-    /* This answer is the same whether or not somebody else has uploaded the file. */
+    /* The error must not reveal whether somebody else has uploaded the file. */
     if (!o.was_had) {
         return error_set(reading->err, STATUS_PRECONDITION,
             "the homework names this file, but its teacher has not uploaded it");

@@ -8,8 +8,8 @@
 #include "proto/short_names.h"
 
 enum {
-    /* A second shift may continue the lesson numbers of the first. No single shift has more lessons
-     * than this. */
+    /* The most lessons of one shift. A bell schedule with more is for two shifts, where the second
+     * continues the lesson numbers of the first. */
     SHIFT_LESSONS_MAX = 8,
 };
 
@@ -58,7 +58,7 @@ static bool add_class(struct bells *bells, uint64_t class_id, uint32_t since)
     return true;
 }
 
-/* In August a new group's pupils are still in their old classes, so use the year's first day. */
+/* Adds the pupil's class, as of the year's first day or later: in August he is in the old one. */
 static bool add_class_of(
     struct bells *bells, const struct fact *opened, uint64_t pupil, uint32_t day, bool is_dated)
 {
@@ -68,8 +68,8 @@ static bool add_class_of(
     return enrolled == NULL || add_class(bells, enrolled->move.to, is_dated ? day : 0);
 }
 
-/* If a pupil joins a group at feature level 13 or later, his class counts only from that day on.
- * Otherwise he would change the days off, the times and the pay of earlier lessons. */
+/* Returns the classes of the page's pupils. From feature level 13 on, a class counts only after its
+ * pupil joins the group. Otherwise it would change days off, times and pay of earlier lessons. */
 static const struct bells_classes *classes_of(struct bells *bells, const struct fact *opened)
 {
     if (bells->classes.page == opened->page.page) {
@@ -93,7 +93,7 @@ static const struct bells_classes *classes_of(struct bells *bells, const struct 
     return &bells->classes;
 }
 
-/* The group's first classes also count for the days before it had pupils. */
+/* Whether class i counts on this day. The classes that joined first count on earlier days too. */
 static bool counts_on(const struct bells_classes *classes, size_t i, uint32_t day)
 {
     bool is_first = true;
@@ -143,7 +143,7 @@ static int64_t week_of(uint32_t day)
 static bool speaks_of(struct bells *bells, const struct bells_event *e, uint32_t day)
 {
     return e->fact->day == day && e->event->kind_case == KIND(CALENDAR_DAY_SET) &&
-        facts_in_force(&bells->source->facts, e->fact); /* A read may be of the past. */
+        facts_in_force(&bells->source->facts, e->fact); /* A read may be as of an old index. */
 }
 
 struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint32_t day)
@@ -218,11 +218,10 @@ bool bells_find_remote(struct bells *bells, const struct fact *opened, uint64_t 
 
 /* ---- shifts and bells ---- */
 
-/* A class of the page, as it is on one day. */
 struct class_on_day {
     uint64_t class_id;
     uint32_t shift;
-    const struct fact *shift_set; /* NULL: the class still has its first shift. */
+    const struct fact *shift_set; /* The ClassShiftSet, or NULL if the shift was never changed. */
 };
 
 struct classes_on_day {

@@ -14,7 +14,6 @@ struct bells_event {
 
 enum { BELLS_CLASSES_MAX = 16 };
 
-/* The classes whose pupils are on a page. */
 struct bells_classes {
     uint64_t page;
     size_t count; /* 0: none, or too many. The page then uses the whole school's calendar. */

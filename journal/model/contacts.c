@@ -22,8 +22,8 @@ bool contacts_is_hidden(struct source *source, const struct fact *fact)
     if (fact->kind != KIND(CALENDAR_ADDRESS_SET)) {
         return has_hidden_part(source, fact);
     }
-    /* A calendar address is not a personal text. It is hidden together with the password under
-     * which it was made. */
+    /* A calendar address is not a personal text, so a block cannot hide it directly. It is hidden
+     * when the password that the person had when he made the address is hidden. */
     const struct fact_list list =
         facts_with_history(&source->facts, ROW_ACCOUNT, fact->calendar_address.person, 0);
     for (size_t i = list.count; i > 0; i--) {
@@ -34,8 +34,8 @@ bool contacts_is_hidden(struct source *source, const struct fact *fact)
     return false;
 }
 
-/* A code expires when its holder gets a role for which its giver may not give codes. So front ends
- * of every release refuse it. The administrator's codes are recorded in the holder's name. */
+/* A sign-in code expires when its holder gets a role for which its giver may not give codes, so
+ * even old front ends refuse it. The administrator's codes have the holder as their author. */
 int64_t contacts_expiry(struct source *source, const struct fact *credential, uint32_t today)
 {
     const uint64_t holder = credential->credential.person;
@@ -50,7 +50,8 @@ int64_t contacts_expiry(struct source *source, const struct fact *credential, ui
         : LONG_AGO_MS;
 }
 
-/* A program that knows no telephones omits them in a correction. The number must survive that. */
+/* Whether the fact or a correction of it is in force. An old client omits the telephone in a
+ * correction, and the number must survive that. */
 static bool holds_in_some_version(
     struct source *source, struct fact_list row, const struct fact *fact)
 {

@@ -41,8 +41,8 @@ static const struct fact *corrected_by(struct fact_list list, const struct fact 
     return NULL;
 }
 
-/* Returns the failing mark that was retaken to get this one, or NULL if this is no retake. A
- * corrected typing error is no attempt, so *retake is set to the mark as first recorded. */
+/* Returns the failing mark that was retaken to get this one, or NULL if this is no retake. *retake
+ * is set to the retake's mark as first recorded, before any correction of a typing error. */
 static const struct fact *attempt_before(struct source *source, struct fact_list list,
     const struct fact *fact, const struct fact **retake)
 {
@@ -144,7 +144,7 @@ static bool find_periods(
     return ok;
 }
 
-/* Adds what the council needs beside a debt: the marks of the periods, and the absences. */
+/* Adds what the teachers' council needs to decide on a debt: period marks and absences. */
 static bool add_grounds(const struct debts_year *year, const struct period_list *periods,
     const struct fact *mark, Zhurnal__V1__AcademicDebt *debt)
 {

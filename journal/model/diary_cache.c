@@ -34,7 +34,6 @@ enum piece {
     PIECES,
 };
 
-/* A line as it is cached. */
 struct diary_record {
     uint64_t lesson;
     uint64_t roll_index; /* The log index of the roll call; 0: there was none. */
@@ -43,7 +42,7 @@ struct diary_record {
     uint32_t sizes[PIECES]; /* The sizes of the pieces, which follow this struct. */
     uint8_t slot;
     bool has_due;
-    bool is_personal; /* The line is read separately for each pupil. */
+    bool is_personal; /* The line cannot be shared, and is read separately for each pupil. */
 };
 
 static size_t record_size(const struct diary_record *record)
@@ -64,7 +63,8 @@ static uint8_t *copy(uint8_t *at, struct bytes field)
 
 /* ---- making ---- */
 
-/* Level 1 allowed several roll calls. Which one counts depends on when the pupil came. */
+/* Notes the lesson's roll call. Feature level 1 allowed several, and which one counts depends on
+ * when the pupil came. Such a line cannot be shared by all pupils. */
 static void note_roll(struct source *shared, struct diary_record *record)
 {
     FOR_EACH_FACT (fact, &shared->facts, ROW_LESSON, record->lesson, KIND(ATTENDANCE_TAKEN)) {
@@ -273,7 +273,7 @@ static bool says_absent(struct bytes exception)
     return false;
 }
 
-/* Copies the fields that are about the pupil. Returns false if the cache lacks a text about him. */
+/* Copies the pupil's fields. Returns false if he has a comment, because the cache has no texts. */
 static bool take_own(struct bytes fields, uint64_t pupil, uint8_t **at, bool *is_missed)
 {
     struct wire_reader reader = wire_reader_of(fields);

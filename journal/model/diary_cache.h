@@ -14,8 +14,8 @@
 bool diary_cache_add_lines(struct source *source, struct page_enrolment *enrolment,
     struct day_span days, struct diary_lines *lines);
 
-/* As diary_line_read(), but only for encoding: most of the message is in unknown fields, which
- * protobuf-c writes unchanged. The caller cannot read them, so this sets line->is_missed. */
+/* Like diary_line_read(), but the result can only be encoded: most of it is raw bytes in protobuf's
+ * unknown fields. The caller cannot read an absence there, so this sets line->is_missed. */
 Zhurnal__V1__DiaryLesson *diary_cache_read_line(
     struct source *source, struct diary_line *line, uint64_t pupil);
 

@@ -24,7 +24,7 @@ struct event_scope event_scope_fact(struct source *source, const struct fact *fa
 {
     const struct event_row *row = event_table_find(fact->kind);
     if (row == NULL || row->scope == NULL) {
-        return (struct event_scope){.is_message = true}; /* No event leaves such a fact. */
+        return (struct event_scope){.is_message = true}; /* No stored fact is of such a kind. */
     }
     struct event_scope scope = row->scope(fact);
     scope.person = merges_kept(&source->facts, scope.person);
@@ -97,7 +97,7 @@ bool event_scope_may_read(
 {
     const struct read_rights *access = &reading->access;
     const bool is_limited = reading->source.reader->caller_roles != 0;
-    /* An event that has left no fact has no kind here, so it might be about an account. */
+    /* A limited certificate reads no account events. An event without a fact may be one. */
     const struct event_row *row = event_table_find(fact->kind);
     if (is_limited && (row == NULL || (row->flags & EVENT_IS_OF_ACCOUNT) != 0)) {
         return false;
@@ -106,7 +106,7 @@ bool event_scope_may_read(
         return true;
     }
     if (scope->is_for_head && is_limited) {
-        return false; /* Its author may have written it in a role that the certificate lacks. */
+        return false; /* The event may be written in a role that the certificate lacks. */
     }
     if (scope->is_message || scope->is_for_head) {
         return access->reads_all || reads_as_author(reading, fact);

@@ -10,7 +10,7 @@ static bool has_day(const struct fact *extension, uint32_t day)
 
 bool extensions_cover(struct source *source, const struct extensions_event *event)
 {
-    /* These events were due on the lesson's own day, and have a second limit on the next day. */
+    /* Attendance and oral marks are due on the lesson's day, with a second limit on the next. */
     const bool has_two_limits = event->kind == KIND(ATTENDANCE_TAKEN) ||
         (event->kind == KIND(MARK_SET) && !event->is_of_written_work);
     FOR_EACH_FACT (fact, &source->facts, ROW_SCHOOL, 0, KIND(DEADLINE_EXTENDED)) {
@@ -25,7 +25,7 @@ bool extensions_cover(struct source *source, const struct extensions_event *even
     return false;
 }
 
-/* The mark's time limit came from the version of the work in force when it was recorded. */
+/* Uses the work as it was when the mark was recorded, because that set the mark's time limit. */
 static bool is_of_written_work(struct fact_list row, const struct fact *mark)
 {
     FOR_EACH_FACT_WITH_HISTORY (work, row) {

@@ -16,7 +16,7 @@
 
 /* ---- times ---- */
 
-/* If the record cannot be read, the log's reader fails, and nothing is decided. */
+/* Returns when the record was recorded. If it cannot be read, the transaction fails. */
 static int64_t time_of(struct source *source, uint64_t index)
 {
     struct record record;
@@ -27,8 +27,8 @@ static int64_t time_of(struct source *source, uint64_t index)
     return entry_recorded_at(record.payload);
 }
 
-/* Returns the time `days` after the entry at this index. A ClockReset counts only while the entry's
- * time is in the future, so a reset made under wrong clocks deletes nothing. */
+/* Returns the time `days` days after the entry. A later ClockReset corrects the entry's time only
+ * if that is still in the future, so a reset made under wrong clocks makes no file expire. */
 static int64_t days_after(struct source *source, uint64_t index, int64_t recorded_ms, int days)
 {
     const int64_t since_ms = recorded_ms > source->reader->now_ms
@@ -89,8 +89,8 @@ static const struct fact *replaced_by(struct source *source, const struct fact *
     return NULL;
 }
 
-/* Returns the teacher's answer or mark for this very work, or NULL. After a wrong merge it could be
- * the mark of another pupil, so a merged pupil's work is kept like an unchecked one. */
+/* Returns the teacher's answer or mark for this handed-in version, or NULL. A merged pupil always
+ * gets NULL, because after a wrong merge the mark could be another pupil's. */
 static const struct fact *checked_by(
     struct source *source, struct fact_list lesson, const struct fact *work)
 {
@@ -155,7 +155,7 @@ static void note_checking(struct needing *n, struct fact_list row, const struct 
 static bool add_need(void *arg, struct fact_list row, const struct fact *fact)
 {
     struct needing *n = arg;
-    /* An expired file may still be stored with a backup, where an erasure must find it. */
+    /* An expired file still counts for its events: an erasure must find it in a backup. */
     const bool is_its = n->state->stored_index == 0 && fact->kind != KIND(HOMEWORK_SET)
         ? fact->index > n->state->head_index
         : named_files_has(&n->source->facts, n->state, row, fact);
@@ -183,7 +183,7 @@ struct file_need file_keeping_need(struct source *source, const struct file_stat
     struct needing n = {.source = source, .state = state};
     (void)file_rows_each_naming(&source->facts, state->file.sha256, add_need, &n);
     n.need.is_erased = n.has_erased && n.need.until_ms == 0;
-    /* The entry that will name an uploaded file may still be waiting in a browser. */
+    /* A newer upload makes the file unchecked: its entry may still be waiting in a browser. */
     n.need.is_checked =
         state->of_family && !n.has_unchecked && n.checked_index == state->changed_index;
     const int64_t waits_until_ms = days_after(source, state->changed_index, state->uploaded_at_ms,

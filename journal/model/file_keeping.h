@@ -9,14 +9,14 @@
 #include "journal/model/source.h"
 
 enum {
-    /* The files of the staff. */
+    /* How many days the files of the staff are kept. */
     FILE_KEEPING_UNUSED_DAYS = 30, /* After the last upload, and after the last homework is gone. */
-    FILE_KEEPING_YEAR_DAYS = 366,  /* After the last day of the school year. */
-    /* The files of families. */
-    FILE_KEEPING_FAMILY_DAYS = 30,       /* In a message, or in a work that is not checked. */
-    FILE_KEEPING_CHECKED_DAYS = 14,      /* After the teacher's answer or mark. */
+    FILE_KEEPING_YEAR_DAYS = 366,  /* A file in use: after the end of its school year. */
+    /* How many days the files of families are kept. */
+    FILE_KEEPING_FAMILY_DAYS = 30,       /* After a message, or an unchecked work, is sent. */
+    FILE_KEEPING_CHECKED_DAYS = 14,      /* A checked work: after its answer or mark. */
     FILE_KEEPING_FAMILY_UNUSED_DAYS = 2, /* After the upload, and after the work was replaced. */
-    FILE_KEEPING_CROWDED_PERCENT = 90,   /* Of the quota. Above it, checked works expire early. */
+    FILE_KEEPING_CROWDED_PERCENT = 90, /* Above this % of the quota, checked works expire early. */
 };
 
 /* Returns until when this event needs its files. `row` has its fact; a message needs no row. */

@@ -269,7 +269,8 @@ static bool add_comment(struct viewing *v, const struct fact *fact)
     uint32_t part = event->kind_case == KIND(COMMENT_ADDED) ? event->comment_added->text_part : 0;
     zhurnal__v1__page_comment__init(comment);
     comment->pupil = fact->text.pupil;
-    /* A shared lesson has no comment texts. A reader who needs them reads the lesson again. */
+    /* A lesson that is cached for all readers has no comment texts. A reader who needs them reads
+     * the lesson again. */
     comment->text =
         source_stated_part(v->source, fact, v->source->is_shared ? 0 : part, &comment->text_state);
     comment->ref = source_ref(v->source, fact);

@@ -14,7 +14,7 @@ struct voided_marks {
     Zhurnal__V1__VoidedMark **at;
     size_t n_at;
 };
-/* Adds the lesson's voided marks. pupil is as above. False: no memory. */
+/* Adds the lesson's voided marks: those of `pupil`, or all if he is 0. False: no memory. */
 bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson, uint64_t pupil,
     struct voided_marks *list);
 
@@ -36,8 +36,8 @@ uint32_t reading_weight(struct source *source, uint64_t page, const struct fact 
 
 /* ---- extensions.c ---- */
 
-/* Whether a DeadlineExtended covers an event that was recorded before it. Such an event keeps its
- * verdict, but pages and reports do not count it as late. Both use these functions. */
+/* The functions below say whether a DeadlineExtended covers an event that was recorded before it.
+ * Such an event keeps its verdict, but pages and reports do not count it as late. */
 
 /* An event with the verdict GRACE or LATE. */
 struct extensions_event {
@@ -46,7 +46,7 @@ struct extensions_event {
     bool is_late;
     uint64_t page, author;
     uint32_t day, recorded_day;
-    uint32_t limit_day; /* The day of the verdict's due_at_ms. Midnight counts as the day before. */
+    uint32_t limit_day; /* The day of the time limit. Midnight counts as the day before. */
 };
 
 bool extensions_cover(struct source *source, const struct extensions_event *event);

@@ -111,7 +111,7 @@ static bool was_absent(const struct search *s, uint64_t pupil)
     return was;
 }
 
-/* A club has no marks, so its teacher's week shows how many pupils came. */
+/* Counts the expected and the present pupils. A club has no marks, so its teacher sees these. */
 static void count_pupils(struct search *s, const struct pupil_ids *ever)
 {
     struct facts *facts = &s->source->facts;

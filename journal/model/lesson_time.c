@@ -2,7 +2,7 @@
 
 bool lesson_time_is_together(struct lesson_time a, struct lesson_time b)
 {
-    /* A second shift without bells has the minutes of the morning, so the shift counts too. */
+    /* Compare shifts first: a second shift without its own bells gets the first shift's times. */
     if (a.shift != b.shift) {
         return false;
     }
@@ -17,8 +17,8 @@ bool lesson_time_is_together(struct lesson_time a, struct lesson_time b)
 
 bool lesson_time_overlaps(struct lesson_time a, struct lesson_time b)
 {
-    /* A later shift without bells has the minutes of the morning. They say nothing about when its
-     * lessons are, compared with those of another shift or with real minutes. */
+    /* A later shift without its own bells gets the first shift's times, which are wrong for it. So
+     * if a time is missing or unreliable, only shifts and slots are compared. */
     if (a.to_minute == 0 || b.to_minute == 0 || a.lacks_own_bells || b.lacks_own_bells) {
         return a.shift == b.shift && a.slot == b.slot;
     }

@@ -10,7 +10,7 @@ struct lesson_time {
     uint32_t slot;
     uint32_t shift;                  /* The first shift is 1. */
     uint32_t from_minute, to_minute; /* Both are 0 if the slot has no bell. */
-    /* The minutes are from other classes and probably wrong, or the bells end before this slot. */
+    /* The times are unreliable: they are other classes' bells, or this slot has no bell. */
     bool lacks_own_bells;
 };
 

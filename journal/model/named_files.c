@@ -58,7 +58,8 @@ static const Zhurnal__V1__Attachment *find(
     return &none;
 }
 
-/* A reply may be about a child who is named only in the earlier message. */
+/* Whether the file is hidden because the texts about the message's child are blocked. This uses the
+ * fact's child, because a reply may be about a child named only in the earlier message. */
 static Zhurnal__V1__TextState state_by_child(struct source *source, const struct fact *sent)
 {
     const enum coverage coverage =

@@ -13,7 +13,7 @@
 #include "journal/files/file_rows.h"
 #include "journal/model/source.h"
 
-/* Whether the event has the file. For homework this may be true although the file has expired. */
+/* Whether the file belongs to the event. For homework this may be true after the file expired. */
 bool named_files_has(struct facts *facts, const struct file_state *state, struct fact_list row,
     const struct fact *fact);
 /* Like named_files_has(), but as if the file had never been deleted. */

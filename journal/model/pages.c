@@ -137,7 +137,7 @@ static bool is_group_move(const struct fact *fact)
 static bool ends(const struct fact *fact, const struct fact *begin)
 {
     if (is_group_move(begin) && fact->kind == KIND(PUPIL_LEFT)) {
-        return fact->day >= begin->day; /* Even if he joined the group on his last day. */
+        return fact->day >= begin->day; /* Leaving ends even a group joined on that same day. */
     }
     if (fact->day < begin->day || (fact->day == begin->day && fact <= begin)) {
         return false;
@@ -518,7 +518,7 @@ uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day)
     return last != NULL ? source_class_grade(source, last->move.to) : 0;
 }
 
-/* A group may have pupils who left the school years ago. */
+/* A group's page has the highest grade of its pupils, because some may have left years ago. */
 uint8_t pages_grade(struct source *source, const struct fact *opened)
 {
     if (opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID) {

@@ -39,8 +39,8 @@ uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day);
 /* Returns the page's grade, as in PageSummary. */
 uint8_t pages_grade(struct source *source, const struct fact *opened);
 
-/* Returns the next fact of the pupil's row that ends the enrolment `begin` on *to_day or earlier,
- * and sets *to_day. Begin with after NULL and READING_LAST_DAY. NULL: none is left. */
+/* Returns the next fact after `after` that ends the enrolment `begin` by *to_day, or NULL, and sets
+ * *to_day to that end. For the first call pass after = NULL and *to_day = READING_LAST_DAY. */
 const struct fact *pages_next_end(const struct source *source, struct fact_list person,
     const struct fact *begin, const struct fact *after, uint32_t *to_day);
 /* Returns the move into the pupil's next class within the days, and sets his enrolment period
@@ -69,7 +69,7 @@ bool pages_of_class(
 bool pages_of_teacher(
     struct source *source, uint64_t teacher, struct day_span days, struct page_list *list);
 
-/* Adds the pupils' own pages that the teacher keeps today, after their plans have ended. */
+/* Adds the pages of single pupils that stay with this teacher after the individual plan ended. */
 bool pages_add_kept(
     struct source *source, uint64_t teacher, uint32_t today, struct page_list *list);
 
@@ -79,7 +79,6 @@ struct page_teachers {
 };
 /* Returns a new PageTeacher with the person's name. NULL: no memory. */
 Zhurnal__V1__PageTeacher *pages_new_teacher(struct source *source, uint64_t person);
-/* Adds the person to the list, unless he is there already. */
 bool pages_add_teacher(struct source *source, uint64_t person, struct page_teachers *list);
 /* Adds those who taught the page on one of the days. */
 bool pages_teachers(struct source *source, const struct fact *opened, struct day_span days,

@@ -101,7 +101,7 @@ static uint32_t moved_to(const struct schedule_lesson *lesson)
         : 0;
 }
 
-/* Sets the work's day and slot. */
+/* Sets the work's day and slot to the day's first lesson, and follows that lesson's moves. */
 static bool find_lesson(struct schedule *schedule, uint32_t day, Zhurnal__V1__PlannedWork *work)
 {
     bool ok = schedule->bells->source != NULL || bells_open(schedule->bells, schedule->source);

@@ -18,13 +18,13 @@ bool planned_works_has_task(struct source *source, struct fact_list list);
 Zhurnal__V1__PageHomework *planned_works_as_homework(
     struct source *source, const Zhurnal__V1__PlannedWork *work);
 
-/* Initialize it with zeros. */
+/* A list of planned works, with the options for filling it. Initialize it with zeros. */
 struct planned_works {
     Zhurnal__V1__PlannedWork **at; /* Sorted by day and slot. */
     size_t n_at;
     bool skips_homework; /* Set it to omit the works that were announced as homework. */
-    uint64_t pupil;      /* It means the same as `pupil` of struct schedule. */
-    struct bells bells;  /* Private: they are read when the first work is found. */
+    uint64_t pupil;      /* If not 0, the days off of this pupil's class apply too. */
+    struct bells bells;  /* Private: the calendar, read when the first work is found. */
 };
 
 /* These add the works of the days: of one page, or of all pages while the pupil is on them.

@@ -16,7 +16,7 @@ struct numbers {
     bool has_failed, hides_reasons;
 };
 
-/* A form_part_cb. An entry of the first release may name a part that it cannot have. */
+/* Collects the numbers of personal texts. Entries of the first release may have too large ones. */
 static void add_number(void *arg, const ProtobufCMessage *message,
     const ProtobufCFieldDescriptor *field, uint32_t number)
 {
@@ -35,7 +35,7 @@ static void add_number(void *arg, const ProtobufCMessage *message,
     }
 }
 
-/* A part's position is its number, so the positions of other events' parts are empty. */
+/* Text number n goes to parts[n - 1]. The positions of other events' texts stay empty. */
 static bool add_parts(struct source *source, const struct fact *fact, Zhurnal__V1__Fact *quote)
 {
     struct numbers numbers = {.arena = source->arena,
@@ -103,7 +103,7 @@ bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *k
 {
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &source->facts, from, ANY_KIND) {
-        /* After a merge of persons, one enrolment may be listed on two days. */
+        /* Skip more facts of one event, unless a merge shows one enrolment on two days. */
         bool is_repeated = fact > from.at && fact->index == fact[-1].index &&
             fact->event == fact[-1].event &&
             (fact->kind != fact[-1].kind || fact->day == fact[-1].day);

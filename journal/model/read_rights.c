@@ -249,7 +249,8 @@ static bool is_in_class(const struct read_rights *access, uint64_t pupil, uint64
     return is_in_class_on(access->facts, pupil, class_id, access->today);
 }
 
-/* Checks today, or the nearest day of the page's year: in autumn last year's classes are empty. */
+/* Whether the pupil is in the class today, or on the nearest day of the page's school year. Today
+ * alone is not enough, because last year's classes are empty in autumn. */
 static bool is_in_class_for(
     const struct read_rights *access, const struct fact *opened, uint64_t pupil, uint64_t class_id)
 {

@@ -17,7 +17,7 @@
 enum read_rights_thing {
     READ_RIGHTS_SCHOOL, /* Years, classes, subjects, bells: nothing about a person. */
     READ_RIGHTS_ROSTER, /* Names, classes, guardians, school orders. */
-    READ_RIGHTS_STAFF,  /* The same data about the school's staff. */
+    READ_RIGHTS_STAFF,  /* Names and other roster data of the school's staff. */
     READ_RIGHTS_PAGE,   /* The journal's pages, with all their pupils. */
     READ_RIGHTS_DIARY,  /* One pupil in all subjects. */
     READ_RIGHTS_CLASS,  /* A class in all subjects. */
@@ -26,14 +26,14 @@ enum read_rights_thing {
 
 enum read_rights_scope {
     READ_RIGHTS_NONE,
-    READ_RIGHTS_ASKED, /* A diary that the family has asked for on paper. */
+    READ_RIGHTS_ASKED, /* Only a diary that the family has asked to have printed. */
     READ_RIGHTS_OWN,   /* Only the page, class or pupil that the grant is for. */
     READ_RIGHTS_ALL,
 };
 
 enum { READ_RIGHTS_ROLES = ZHURNAL__V1__ROLE__ROLE_SYSTEM + 1 };
 extern const uint8_t access_table[READ_RIGHTS_ROLES]
-                                 [READ_RIGHTS_THINGS]; /* enum read_rights_scope */
+                                 [READ_RIGHTS_THINGS]; /* Holds enum read_rights_scope values. */
 
 struct read_rights {
     struct facts *facts; /* The current facts, also in a read of the past. */
@@ -54,7 +54,7 @@ void read_rights_init(struct read_rights *access, struct facts *facts,
  * none, he may read nothing, not even his own data. With 0 nothing changes. */
 void read_rights_limit(struct read_rights *access, uint32_t roles);
 
-/* Whether the actor may see this thing of the whole school. */
+/* Whether the actor may read this kind of data for the whole school. */
 bool read_rights_to_all(const struct read_rights *access, enum read_rights_thing thing);
 /* Whether the actor may read this kind of data for at least one page, class or person. */
 bool read_rights_to_anything(const struct read_rights *access, enum read_rights_thing thing);
@@ -67,7 +67,7 @@ bool read_rights_to_class(const struct read_rights *access, uint64_t class_id);
  * read his own data in the roster. */
 bool read_rights_to_person(
     const struct read_rights *access, enum read_rights_thing thing, uint64_t person);
-/* The same for READ_RIGHTS_ROSTER, without the rights to one's own data and to that of staff. */
+/* Whether a grant covers the pupil's roster data. Rights to own or staff data do not count. */
 bool read_rights_to_pupil(const struct read_rights *access, uint64_t pupil);
 /* Whether the actor may read the person's birth date, excuses and documents. The office, the class
  * teacher and the family may. */

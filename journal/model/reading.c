@@ -9,7 +9,7 @@
 #include <assert.h>
 #include <inttypes.h>
 
-/* Level 1 did not validate roles: anybody could grant them. */
+/* An auditor reads everything. So does anybody at level 1, where anybody could grant any role. */
 static bool reads_all(const struct journal_reader *reader)
 {
     return reader->caller->kind == ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR ||
@@ -55,7 +55,7 @@ static int put_index(struct reading *reading, const ProtobufCMessage *reply)
 int reading_fit(const struct journal_reader *reader, struct arena *arena,
     reading_attempt_cb attempt, void *arg, struct error *err)
 {
-    /* Encoding needs several times as much memory as its result. */
+    /* Encoding an answer needs about ENCODING times as much memory as its result. */
     enum { TEXT_MIN = 64, SHORTER_BY = 4, ENCODING = 5 };
     const struct arena_mark mark = arena_mark(arena);
     struct journal_reader own = *reader;
@@ -223,8 +223,8 @@ bool reading_has_room(struct reading *reading, const ProtobufCMessage *item)
     return is_first || reading->listed <= READING_REPLY_MAX;
 }
 
-/* An encoded message is never larger than the memory in which it was built. So most answers need
- * not be measured. */
+/* Tracks the reply's encoded size once the arena has passed the limit. An encoded message is never
+ * larger than the memory in which it was built, so most answers are not measured. */
 static void measure(
     struct reading *reading, struct reading_cut *cut, const ProtobufCMessage *lesson)
 {

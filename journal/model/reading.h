@@ -17,7 +17,7 @@
 enum {
     READING_REPLY_MAX = 3 << 20, /* Encoded bytes. An answer with a continuation ends here. */
     READING_MESSAGE_MAX = (4 << 20) - 1, /* The largest answer that standard gRPC clients take. */
-    READING_TEXT_MAX = 80000, /* The first limit for texts if an answer is too large. Bytes. */
+    READING_TEXT_MAX = 80000,       /* Bytes per text at the first retry of a too large answer. */
     READING_ARENA_LIMIT = 64 << 20, /* The limit that the arena of one answer must have. */
     READING_LAST_DAY = 99990101,    /* The end of an open range of days. */
 };
@@ -62,8 +62,8 @@ int reading_fit(const struct journal_reader *reader, struct arena *arena,
 void reading_begin(struct reading *reading, const struct journal_reader *reader,
     const ProtobufCMessage *request, struct arena *arena, struct error *err);
 
-/* Like the checks of read_rights.h with the same endings, for each id of this person in the answer.
- * As of a past index, these may include an id that is now another child's again. */
+/* These apply read_rights_to_person(), _private() and _phone() to each id of the person. In a read
+ * of the past, a merge that was voided since may add the id of another child. */
 bool reading_may_read_person(
     struct reading *reading, enum read_rights_thing thing, uint64_t person);
 bool reading_may_read_private(struct reading *reading, uint64_t person);
@@ -103,7 +103,7 @@ int reading_find_year(struct reading *reading, uint64_t id, const struct fact **
  * here before. There is always room for the first item. */
 bool reading_has_room(struct reading *reading, const ProtobufCMessage *item);
 
-/* The state for ending an answer after a whole day, when the message has no room for more. */
+/* The state for ending a long answer at the end of a day, when the next day does not fit. */
 struct reading_cut {
     const ProtobufCMessage *reply;
     size_t size;       /* The reply's encoded size so far. 0: still too small to be counted. */

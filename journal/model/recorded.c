@@ -8,12 +8,12 @@
 struct reading {
     struct source *source;
     uint64_t index; /* The entry that is being read. */
-    uint32_t k;     /* The number of its event that is being read. */
+    uint32_t k;     /* The number of the event in that entry that is being read. */
     recorded_cb each;
     void *arg;
 };
 
-/* The facts recorded for a lesson or a work are voided together with it. */
+/* Reports the facts that were voided together with `gone`, if that is a lesson or a work. */
 static bool read_along(struct reading *r, const struct fact *gone)
 {
     uint64_t lesson = gone->kind == KIND(LESSON_HELD) ? gone->lesson.lesson
@@ -90,7 +90,7 @@ bool recorded_each(struct source *source, uint64_t index, recorded_cb each, void
         !journal_verdict(
             source->facts.txn, source->reader->journal, index, source->arena, &verdict) ||
         verdict.outcome != VERDICT_ACCEPTED) {
-        return source->arena->status == STATUS_OK; /* Otherwise the entry could not be read. */
+        return source->arena->status == STATUS_OK; /* Only a lack of memory is an error. */
     }
     return read_entry(&r, &entry);
 }

@@ -6,7 +6,7 @@
 #include "journal/model/reading.h"
 #include <zhurnal/v1/erasure_lists.pb-c.h>
 
-/* Whether an operator calls. He carries out erasures, so he sees them, without names or texts. */
+/* Whether the cluster's operator calls. He may list erasures, but without names or texts. */
 bool recording_is_for_operator(const struct journal_reader *reader);
 /* Whether the caller may read the lists: only the head, an auditor or an operator may. */
 bool recording_may_list(const struct reading *reading);

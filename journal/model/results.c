@@ -66,7 +66,6 @@ uint32_t results_list_day(struct source *source, const struct fact *period)
 
 /* ---- one result ---- */
 
-/* The argument of weight_of(): the page whose marks are being added up. */
 struct weighing {
     struct source *source;
     uint64_t page;
@@ -136,7 +135,6 @@ const struct fact *results_find_period(struct source *source, uint64_t id)
     return NULL;
 }
 
-/* Identifies the result that is being computed. */
 struct question {
     uint64_t pupil, subject;
     const struct fact *period;
@@ -144,7 +142,7 @@ struct question {
     struct day_span days; /* The days whose marks count. They may begin before the period. */
 };
 
-/* Whether period `id` is within the days. Marks brought for a quarter count for its year too. */
+/* Whether period `id` lies within q's days. Another school's quarter marks count for the year. */
 static bool is_within(struct source *source, uint64_t id, const struct question *q)
 {
     const struct fact *part =
@@ -216,7 +214,8 @@ static struct fact_list finals_of(struct source *source, uint64_t pupil, uint64_
     return (struct fact_list){0};
 }
 
-/* Adds final marks and marks from other schools. `parts` sums those of the year's periods. */
+/* Adds final marks and marks from other schools. Lesson marks go to `sum`, the period's final mark
+ * to `result`, and the final marks of the periods within a year to `parts`. */
 static bool sum_finals(struct source *source, const struct question *q, struct tally *sum,
     struct tally *parts, Zhurnal__V1__SubjectResult *result)
 {
@@ -237,8 +236,8 @@ static bool sum_finals(struct source *source, const struct question *q, struct t
     return ok;
 }
 
-/* Adds up one page of the pupil in the period. A mark counts whenever it was given. An absence
- * counts only while he was on the page: a later school order may have moved him away. */
+/* Adds the pupil's marks and absences on page i to `sum`. Marks always count. An absence counts
+ * only on a day when he was on the page, because a later school order may have moved him away. */
 static bool sum_page(struct source *source, const struct page_list *pages, size_t i,
     const struct question *q, struct tally *sum)
 {
@@ -335,7 +334,7 @@ bool results_add(struct source *source, uint64_t pupil, uint64_t subject,
 
 /* ---- all results of a pupil ---- */
 
-/* A cached part begins with the ids of its periods. */
+/* Writes the ids of the periods, with which the cached results begin. Returns their size. */
 static size_t put_ids(const struct period_list *periods, uint8_t *at)
 {
     for (size_t i = 0; i < periods->n_at; i++) {
@@ -344,7 +343,7 @@ static size_t put_ids(const struct period_list *periods, uint8_t *at)
     return periods->n_at * sizeof(uint64_t);
 }
 
-/* Reads everything through `part`, so that the cache tracks its rows. False: no memory. */
+/* Reads only through the source `part`, which notes each row for the cache. False: no memory. */
 static bool make_results(struct source *part, uint64_t pupil, const struct period_list *wanted,
     Zhurnal__V1__GetDiaryResponse *reply)
 {
@@ -437,7 +436,6 @@ static const struct fact *period_of(const struct period_list *periods, uint32_t 
     return found;
 }
 
-/* The state while a pupil's marks are collected from another page. */
 struct bringing {
     struct source *source;
     uint64_t pupil;

@@ -8,7 +8,6 @@
 
 #include "journal/model/pages.h"
 
-/* A list of PeriodDefined facts. */
 struct period_list {
     const struct fact **at;
     size_t n_at;

@@ -101,7 +101,7 @@ static bool apply_change(
             return false;
         }
         lesson->is_planned = true;
-        lesson->is_cancelled = false; /* Another lesson may have left this slot. */
+        lesson->is_cancelled = false; /* The slot's own lesson may have been moved away. */
     }
     return true;
 }
@@ -139,7 +139,7 @@ static bool is_day_off(const struct bells_event *set)
     return set != NULL && set->event->calendar_day_set->no_lessons;
 }
 
-/* A day off that was recorded below level 13 cancels only the page's own timetable. */
+/* Whether this is a day off that also cancels moved lessons, as those from level 13 on do. */
 static bool ends_all_lessons(const struct bells_event *set)
 {
     return is_day_off(set) && set->fact->calendar.is_from_level_13;
@@ -154,7 +154,7 @@ static bool is_off_for_pupil(struct schedule *s, uint32_t day)
         !is_day_off(bells_day(s->bells, s->opened, day).set);
 }
 
-/* Only a lesson that the office has moved to a day off on purpose stays in the plan. */
+/* Drops lessons that were moved here before it became a day off. A later move is deliberate. */
 static void drop_moved_to_day_off(struct schedule *s, uint32_t day, struct schedule_day *lessons)
 {
     size_t kept = 0;
@@ -236,7 +236,7 @@ static struct schedule_moves moves_of(const struct schedule_lesson *lesson)
         if (fact->day != lesson->day || fact->slot != lesson->slot) {
             moves.from_day = fact->day;
             moves.from_slot = fact->slot;
-        } else if (lesson->is_cancelled && lesson->held == 0) { /* A cancellation has zeros. */
+        } else if (lesson->is_cancelled && lesson->held == 0) { /* to_day is 0 if not moved. */
             moves.to_day = fact->change.to_day;
             moves.to_slot = fact->change.to_slot;
         }
@@ -244,9 +244,9 @@ static struct schedule_moves moves_of(const struct schedule_lesson *lesson)
     return moves;
 }
 
-/* Finds the timetable's hour that the lesson comes from, or NULL. From feature level 12 on, a moved
- * lesson keeps its hour, and so its room. From level 13 on, the hour is read as of the move.
- * Otherwise a new timetable would change a lesson that was moved forward and is held already. */
+/* Finds the timetable item that the lesson comes from, or NULL. From feature level 12 on, a moved
+ * lesson keeps its item, and so its room. From level 13 on, the item is read as of the move, so a
+ * new timetable cannot change a lesson that was brought forward and held. */
 static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
     const Zhurnal__V1__TimetableHour **hour)
 {
@@ -274,7 +274,7 @@ static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
     return ok;
 }
 
-/* An hour may have its own times. A moved lesson keeps them only if its new slot has no bell. */
+/* A timetable item may have its own times. A moved lesson keeps them if its slot has no bell. */
 static void use_own_times(const struct schedule_lesson *lesson,
     const Zhurnal__V1__TimetableHour *hour, struct lesson_time *time)
 {
@@ -298,7 +298,7 @@ bool schedule_find_time(
     struct schedule *schedule, uint32_t day, uint32_t slot, struct lesson_time *time)
 {
     *time = bells_find(schedule->bells, schedule->opened, day, slot);
-    /* Reports ask for each lesson of a year, so the day is read only if that can matter. */
+    /* Reports call this often, so read the day's lessons only if they can change the time. */
     if (!civil_day_exists(day) ||
         (time->to_minute != 0 && !has_own_times(timetable_on(schedule, day)))) {
         return true;
@@ -346,8 +346,8 @@ static bool is_for_lesson(const struct schedule *s, const struct fact *fact,
         dismissals_allow(&s->source->facts, fact, lesson->day);
 }
 
-/* Returns the newest substitution for this person. Those recorded before he himself became the
- * substitute do not count, so a chain of substitutions always ends. */
+/* Returns the newest substitution for the absent person. If he is a substitute himself, those
+ * recorded before he became one do not count, so a chain of substitutions always ends. */
 static const struct fact *find_substitution(const struct schedule *s,
     const struct schedule_lesson *lesson, const struct schedule_holder *absent)
 {
@@ -397,7 +397,7 @@ static const struct schedule_holder *first_substitute(const struct schedule_hold
     return NULL;
 }
 
-/* This reads no names, because an export has only the facts. */
+/* This must read no names from the log, because an export has only the facts. */
 bool schedule_find_holders(
     struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_holders *holders)
 {
@@ -453,7 +453,7 @@ bool schedule_find_first(struct schedule *schedule, const struct schedule_day *l
 {
     *first = NULL;
     for (size_t i = 0; i < lessons->n_at && *first == NULL; i++) {
-        struct schedule_lesson copy = *lessons->at[i]; /* A copy, so its changes stay the same. */
+        struct schedule_lesson copy = *lessons->at[i]; /* A copy keeps lesson->changes intact. */
         struct schedule_holders holders;
         copy.changes = NULL;
         copy.n_changes = 0;
@@ -509,7 +509,8 @@ static bool are_of_two_classes(const struct fact *a, const struct fact *b)
         b->page.owner_kind == a->page.owner_kind && a->page.owner != b->page.owner;
 }
 
-/* The validator accepts any substitution. So drop the lesson only if another one shows it. */
+/* Sets lesson->held to 0 only if it really replaces a lesson of the page `opened`, which then shows
+ * it. This needs checking, because the validator accepts any substitution. */
 static bool drop_if_replaces(
     struct schedule *s, struct schedule_lesson *lesson, const struct fact *opened)
 {

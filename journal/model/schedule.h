@@ -12,8 +12,8 @@ struct schedule {
     struct source *source;
     struct bells *bells;
     const struct fact *opened; /* The page's PageOpened. */
-    /* The pupil whose lessons these are, or 0. From feature level 13 on, a day off or a distance
-     * day of his class also applies to him in a group that is shared with another class. */
+    /* The pupil whose lessons these are, or 0. From feature level 13 on, his class's days off and
+     * days of distance learning also apply to him in a group that is shared with another class. */
     uint64_t pupil;
     /* Private: the TimetableSet that was read last, because the next day mostly has the same. */
     const struct fact *set;
@@ -56,10 +56,10 @@ struct schedule_moves {
  * substitute's substitute. */
 struct schedule_holder {
     uint64_t person;
-    uint64_t teacher;                /* The page's teacher: the holder, or the one he replaces. */
-    const struct fact *page;         /* Where the holder records. A substitute may use his own. */
-    const struct fact *substitution; /* NULL: he is the page's own teacher. */
-    size_t n_changes; /* The number of the lesson's changes up to his substitution. */
+    uint64_t teacher;        /* The page's teacher: the holder, or the one he replaces. */
+    const struct fact *page; /* The page on which he records. A substitute may use his own. */
+    const struct fact *substitution; /* His SubstitutionSet. NULL: he is the page's teacher. */
+    size_t n_changes; /* How many of lesson->changes there are up to his substitution. */
 };
 
 struct schedule_holders {
@@ -77,9 +77,9 @@ bool schedule_takes_place(struct schedule *schedule, const struct schedule_lesso
 /* Finds the day's first lesson that takes place, or NULL. It calls schedule_find_holders(). */
 bool schedule_find_first(struct schedule *schedule, const struct schedule_day *lessons,
     const struct schedule_lesson **first);
-/* For a day on which no lesson of the page takes place: whether this entry's homework or work was
- * meant for a lesson that was dropped later. Otherwise the teacher has chosen a day without a
- * lesson. Below feature level 13 it is always false. */
+/* For a day without a lesson of the page: *has_lost says whether the homework or work of the entry
+ * at `index` was meant for a lesson that was dropped later. If not, the teacher has chosen a day
+ * without a lesson. Below feature level 13 it is always false. */
 bool schedule_has_lost_lesson(
     struct schedule *schedule, uint32_t day, uint64_t index, bool *has_lost);
 /* Whether a timetable with any lessons is in force for the page on that day. */
@@ -88,7 +88,7 @@ bool schedule_has_timetable(struct schedule *schedule, uint32_t day);
 /* A lesson after all changes: its teachers, subject, time and room. */
 struct schedule_resolved {
     struct schedule_holders holders;
-    const struct schedule_holder *substitute; /* The first substitute holder, or NULL. */
+    const struct schedule_holder *substitute; /* The first substitute in `holders`, or NULL. */
     const struct fact *page; /* The page whose subject is taught. It may be a substitute's. */
     struct lesson_time time;
     char *room;                     /* "" if the lesson has no room. */
@@ -109,17 +109,17 @@ bool schedule_find_time(
 /* Returns the person who first recorded this lesson, even if another has corrected it since. */
 uint64_t schedule_recorder(struct source *source, uint64_t lesson);
 
-/* A substitute who teaches another subject records it on that subject's page. From feature level 12
- * on, a list of lessons shows it only in place of the replaced lesson. So this sets `held` to 0 if
- * the lesson is such a record. */
+/* A substitute who teaches another subject records the lesson on that subject's page. If `lesson`
+ * was recorded that way, this sets its `held` to 0: from feature level 12 on, a list of lessons
+ * shows it only once, in place of the replaced lesson. */
 bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesson *lesson);
 
-/* Something that a holder has yet to record for a lesson. */
+/* An event that a teacher or a substitute has yet to record for a lesson. */
 struct schedule_duty {
     uint32_t kind; /* The kind of the event that is to be recorded. */
     uint32_t day, slot;
     uint64_t person;
-    const struct fact *page; /* The page on which the holder records. */
+    const struct fact *page; /* The page on which `person` records the event. */
     bool is_substitute;
 };
 

@@ -44,7 +44,7 @@ static bool add_line(struct version *v, struct line line)
 
 /* ---- lessons ---- */
 
-/* A fact never changes, but a merge can give it to another pupil. */
+/* A fact never changes, so its log position is enough. But a merge can give it another pupil. */
 static bool add_lesson(struct version *v, uint64_t lesson)
 {
     bool ok = true;
@@ -138,10 +138,10 @@ static bool has_plan(struct source *source, const struct fact *opened, struct da
         &source->facts, opened->page.owner, opened->page.subject, days.from, days.to);
 }
 
-/* A pupil's own page shows the days of his plans. Plans may overlap, so each day is one line. */
+/* Adds each day of the pupil's individual plans. It goes by days, because plans may overlap. */
 static bool add_days_at_home(struct version *v, struct day_span days)
 {
-    enum { DAYS_MAX = 1000 }; /* Below level 11 a mistyped year can last for centuries. */
+    enum { DAYS_MAX = 1000 }; /* Below level 11 a school year with a typo can last centuries. */
     uint32_t day = days.from;
     bool ok = true;
     for (unsigned i = 0; ok && day <= days.to && i < DAYS_MAX; i++) {
@@ -152,8 +152,8 @@ static bool add_days_at_home(struct version *v, struct day_span days)
     return ok;
 }
 
-/* A page shows no days outside its school year, which can be corrected. Exams and overall marks
- * have no days of their own, and graduates leave while they last. */
+/* Adds the pupils of the period, within the school year, whose dates can be corrected. For exams
+ * and overall marks only one day counts: they have no lessons, and graduates leave meanwhile. */
 static bool add_pupils(struct version *v)
 {
     const struct fact *year = pages_year(&v->source, v->opened);
@@ -179,7 +179,7 @@ static int by_bytes(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct line));
 }
 
-/* A page or period may have been added after its year was closed. At the closing it was empty. */
+/* The page or the period may not exist yet at v's index. It is then read as an empty one. */
 static bool read_version(struct version *v, const struct fact *opened, const struct fact *period)
 {
     const struct fact *own_page = pages_find(&v->source, opened->page.page);
@@ -211,7 +211,7 @@ bool signed_page_differs(const struct source *source, const struct fact *opened,
 
 /* ---- the periods of a pupil's own page ---- */
 
-/* Brought marks name no page. They count, because the class may have no page in this subject. */
+/* Marks from another school name no page, but count: the class may have no page in this subject. */
 static bool has_period_mark(
     struct source *source, const struct fact *opened, const struct fact *period)
 {

@@ -19,10 +19,10 @@
 bool signed_page_differs(const struct source *source, const struct fact *opened,
     const struct fact *period, uint64_t index, bool *differs);
 
-/* Whether the page is listed, signed and printed for this period of its year. From feature level 12
- * on, a pupil's own page is left out of a quarter, trimester or half-year in which the pupil has no
- * plan and the page has nothing recorded. The year has every page, because YearClosed demands that
- * all are signed. */
+/* Whether the page is listed, signed and printed for this period. From feature level 12 on, a
+ * pupil's own page is left out of a quarter, trimester or half-year in which he has no individual
+ * plan and the page has nothing recorded. For the whole year no page is left out, because
+ * YearClosed demands that all are signed. */
 bool signed_page_is_in_period(
     struct source *source, const struct fact *opened, const struct fact *period);
 

@@ -155,7 +155,7 @@ static bool open_entry(struct source *source, uint64_t index)
 static struct bytes entry_id(struct source *source, uint64_t index)
 {
     const struct cache_key key = {.kind = CACHE_ENTRY_ID, .id = index};
-    const struct cache_rows none = {0}; /* The log does not change. */
+    const struct cache_rows none = {0}; /* The id never changes, so it depends on no row. */
     struct source_entry *entry = find_entry(source, index);
     if (entry == NULL) {
         return bytes_of("", 0);
@@ -189,7 +189,7 @@ static const Zhurnal__V1__Event *event_at(struct source *source, uint64_t index,
     return event != NULL ? (const Zhurnal__V1__Event *)event : &empty;
 }
 
-/* A cached part tracks the row of the newest block here, so each new block invalidates it. */
+/* This reads the row of the newest block of texts, so each new block invalidates cached answers. */
 static enum coverage coverage_at(
     struct source *source, uint64_t index, const Zhurnal__V1__Event *event)
 {
@@ -199,8 +199,8 @@ static enum coverage coverage_at(
         : COVERAGE_OPEN;
 }
 
-/* Puts the texts of a lesson into the fields where clients expect them, or hides them. Only the
- * text of homework stays a part, because answers report its state. */
+/* Copies a lesson's personal texts into the string fields where clients expect them, or hides them.
+ * Only the text of homework stays a numbered part, because answers say whether it is hidden. */
 static const Zhurnal__V1__Event *with_texts(struct source *source, uint64_t index, uint32_t offset)
 {
     const Zhurnal__V1__Event *event = event_at(source, index, offset);
@@ -228,7 +228,8 @@ Zhurnal__V1__TextState source_draft_state(const char *text)
     return text == words_hidden_text(false) ? STATE(BLOCKED) : STATE(UNSPECIFIED);
 }
 
-/* A fact from source_find_event() has no kind, and no data with which to complete the event. */
+/* Turns an EntryCorrected into the whole corrected event. That needs the fact's data, which a fact
+ * from source_find_event(), of kind 0, does not have. */
 static const Zhurnal__V1__Event *make_whole(
     struct source *source, const struct fact *fact, const Zhurnal__V1__Event *event)
 {
@@ -242,7 +243,7 @@ static const Zhurnal__V1__Event *make_whole(
     const Zhurnal__V1__Event *first =
         with_texts(source, fact->text.whole_index, fact->text.whole_offset);
     if (first->kind_case != KIND(HOMEWORK_SET)) {
-        return &empty; /* It is not known which pupils the homework was for. */
+        return &empty; /* Without the first HomeworkSet, the homework's pupils are not known. */
     }
     *whole->homework_set = *first->homework_set;
     whole->homework_set->text = event->entry_corrected->homework;
@@ -260,7 +261,7 @@ static const Zhurnal__V1__Event *as_merged(
         kind == KIND(PERSON_UPDATED) || !merges_exist(&source->facts)) {
         return event;
     }
-    /* Each call decodes the event again, so it is safe to modify. */
+    /* The cast is safe: each call decodes its own copy of the event. */
     Zhurnal__V1__Event *own = (void *)(uintptr_t)merges_rename_event(&source->facts, event, NULL);
     if (kind == fact->kind && kind == KIND(GUARDIAN_LINKED)) {
         own->guardian_linked->restricted = fact->guardian.restricted;
@@ -278,7 +279,7 @@ Zhurnal__V1__TextState source_state_of(enum coverage coverage)
                                        : STATE(UNSPECIFIED);
 }
 
-/* This uses the ids as they were recorded, because a later merge must not widen a block. */
+/* This ignores merges of persons, because a later merge must not make a block hide more. */
 Zhurnal__V1__TextState source_files_state(struct source *source, const struct fact *homework)
 {
     if (!coverage_has_blocks(&source->facts)) {
@@ -316,7 +317,7 @@ const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct
         : as_answered(source, fact, event);
 }
 
-/* Only entries of the journal have a level, so Raft's own records are skipped. */
+/* Goes back to the last entry, because Raft's own records have no feature level. */
 uint32_t source_index_level(struct source *source)
 {
     uint32_t level = 0;
@@ -326,7 +327,7 @@ uint32_t source_index_level(struct source *source)
     return level != 0 ? level : 1;
 }
 
-/* A reader without a log has only one school's entries, so it may lack the one at the index. */
+/* A reader without a log may lack the entry at the index, so it gets the current level. */
 uint32_t source_level(struct source *source)
 {
     if (source->level != 0) {
@@ -385,7 +386,7 @@ Zhurnal__V1__EventRef *source_ref(struct source *source, const struct fact *fact
         return NULL;
     }
     zhurnal__v1__event_ref__init(ref);
-    /* The id is borrowed from the log: see reading_answer(). */
+    /* The id points into the log, and is valid until the reader's transactions end. */
     const struct bytes id = entry_id(source, fact->index);
     ref->entry_id = (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)id.data, .len = id.size};
     ref->event = fact->event;
@@ -447,8 +448,8 @@ static struct part part_of(struct source *source, const struct fact *fact, uint3
     if (shortened != NULL) {
         part.text = bytes_of_text(shortened);
     }
-    /* A recovery may have lost the block and the erasure record of an erased part. But Replay sends
-     * a blocked part as if it were erased, so a block's state takes priority. */
+    /* The stored text may be erased although no erasure record covers it: a recovery may have lost
+     * that. But Replay sends blocked texts as if erased, so a known block takes priority. */
     if (part.state == STATE(UNSPECIFIED) && wire_scalar(text.sealed, SEALED_ALG, 0) != 0) {
         part.state = STATE(ERASED);
     }
@@ -484,8 +485,8 @@ char *source_open_part(struct source *source, const struct fact *fact, uint32_t 
 
 /* ---- names ---- */
 
-/* Ids have up to 16 digits, which is too long for a list. So a hidden person is shown with the
- * number of the first block of his name. A voided block counts too, so the number never changes. */
+/* Returns the number shown in place of a hidden name: that of the first block of the name, even a
+ * voided one, so it never changes. An id of 16 digits would be too long in a list. */
 static uint64_t number_of_hidden(struct source *source, uint64_t person)
 {
     const struct fact_list list = blocks_of_person(&source->facts, person);
@@ -494,7 +495,7 @@ static uint64_t number_of_hidden(struct source *source, uint64_t person)
             return fact->block.number;
         }
     }
-    return person; /* A recovery has lost the block. */
+    return person; /* A recovery has lost the block of the name, so the id is shown. */
 }
 
 /* Takes the newest value of each part, because PersonUpdated omits unchanged parts. */

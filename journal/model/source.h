@@ -19,7 +19,7 @@
 
 /* What a read call works with. */
 struct journal_reader {
-    struct txn *views; /* This transaction must be begun first. */
+    struct txn *views; /* A transaction on the views. Begin it before opening `log`. */
     struct journal *journal;
     struct log_reader *log; /* Opened after `views`, so it has all records of the facts. */
     const Zhurnal__V1__Principal *caller; /* The caller, as its certificate identifies it. */
@@ -28,7 +28,7 @@ struct journal_reader {
     int64_t unsure_ms;     /* How much of now_ms may be a clock jump (base/trusted_time.h). */
     uint64_t file_quota;   /* The bytes of files that the node allows each school. */
     size_t text_max;       /* If not 0, longer texts are shortened. reading_fit() sets it. */
-    /* Reads the records if `log` is NULL (reports/extract.h). On an error it fails `views`. */
+    /* Used to read records if `log` is NULL (reports/extract.h). An error fails `views`. */
     bool (*read_record)(void *arg, uint64_t index, struct record *record);
     void *arg;
 };
@@ -40,14 +40,14 @@ enum { SOURCE_BUCKETS = 64 };
 struct source_entry {
     uint64_t index;
     struct bytes entry_id;
-    struct bytes payload; /* NULL as long as only the id was needed. */
-    struct bytes *parts;  /* NULL until a part is needed. */
+    struct bytes payload; /* Its data is NULL as long as only the id was needed. */
+    struct bytes *parts;  /* The entry's personal texts. NULL until one is needed. */
     size_t part_count;
-    uint32_t level;            /* The feature level. It is set with the payload. */
+    uint32_t level;            /* The entry's feature level. It is set when `payload` is read. */
     struct source_entry *next; /* The next entry in the same bucket. */
 };
 
-/* The final marks of one pupil (his rows ROW_FINALS), by subject. */
+/* One pupil's final marks in one subject: his row ROW_FINALS. */
 struct source_final {
     uint64_t subject;
     struct fact_list list;
@@ -58,7 +58,7 @@ struct source_finals {
     size_t n_at;
 };
 
-/* The sums of a page's pupils on these days: see results.h. */
+/* Each pupil's summed marks and absences on a page on these days, kept for results.h. */
 struct source_tallies {
     uint64_t page;
     uint32_t from_day, to_day;
@@ -67,7 +67,7 @@ struct source_tallies {
 };
 
 struct source {
-    bool hides_reasons; /* The actor is not of the staff: see quote.h. */
+    bool hides_reasons; /* The actor is not staff, so some texts of reasons are hidden (quote.h). */
     const struct journal_reader *reader;
     struct facts facts; /* facts.as_of is the index that the answer is as of; 0: now. */
     uint32_t level;     /* If not 0, source_level() returns this for any index. */
@@ -79,7 +79,7 @@ struct source {
     uint64_t works_of;              /* The page whose corrected works are in `works`, or 0. */
     struct fact_list works;
     bool is_shared;   /* The result is for many readers, so it must have no personal text. */
-    bool is_personal; /* A personal text was left out for that reason. */
+    bool is_personal; /* A personal text was left out because of is_shared. */
 };
 
 void source_init(struct source *source, const struct journal_reader *reader, uint64_t school,
@@ -127,7 +127,8 @@ Zhurnal__V1__TextState source_part_state(
 /* Like source_part(), but for programs: a hidden text is "" and not a placeholder. */
 char *source_open_part(struct source *source, const struct fact *fact, uint32_t number);
 Zhurnal__V1__TextState source_state_of(enum coverage coverage);
-/* `text` must be a string of source_event() itself, not a copy. Draft texts are never erased. */
+/* Whether source_event() has hidden this text. Pass its own pointer, not a copy. The state is never
+ * "erased", because texts in a draft cannot be erased. */
 Zhurnal__V1__TextState source_draft_state(const char *text);
 /* A homework's files are hidden if the notes of each pupil whom it is for are hidden. */
 Zhurnal__V1__TextState source_files_state(struct source *source, const struct fact *homework);
@@ -153,20 +154,20 @@ char *source_group_name(struct source *source, uint64_t group);
 char *source_subject_name(struct source *source, uint64_t subject);
 Zhurnal__V1__SubjectKind source_subject_kind(struct source *source, uint64_t subject);
 
-/* Find and store cached parts that many answers need (journal/facts/cache.h). A part's rows are
- * added to the rows on which the source's own answer depends. */
+/* These find and store parts of answers in the cache (journal/facts/cache.h). The rows that a part
+ * was made from are added to the rows on which the source's own answer depends. */
 bool source_find_part(struct source *source, const struct cache_key *key, struct bytes *part);
 void source_put_part(struct source *source, const struct cache_key *key,
     const struct cache_rows *rows, struct bytes part);
-/* Begins a cached part: a source in the same arena that tracks its rows, and omits personal texts.
- * The part must not be older than the rows that it tracks, so it reads them all itself. */
+/* Sets up `part`, a source in the same arena, to build a part of an answer for the cache. It omits
+ * personal texts, and notes its reads in `rows`. It reads every row itself, so that the part is not
+ * older than the rows that it has noted. */
 void source_begin_part(struct source *part, const struct source *source, struct cache_rows *rows);
 
 /* Puts encoded fields into a message that has none. They are stored as one unknown field, because
  * protobuf-c writes such a field unchanged. False: no memory. */
 bool source_put_fields(struct source *source, ProtobufCMessage *message, struct bytes fields);
 
-/* Returns a new empty message of this type. */
 void *source_new(struct source *source, const ProtobufCMessageDescriptor *descriptor);
 /* Adds item to the repeated field of a message; false where there is no memory. */
 #define SOURCE_ADD(source, message, field, item)                                           \

@@ -18,7 +18,7 @@ static Zhurnal__V1__Span *add_span(
     return span->begun_by != NULL ? span : NULL;
 }
 
-/* At level 1 an end could name day 0. That is before all days, but in a span 0 means "open". */
+/* Day 0, which level 1 accepted as an end, becomes 1, because to_day 0 would mean "no end". */
 static bool add_end(
     struct source *source, Zhurnal__V1__Span *span, const struct fact *end, uint32_t last_day)
 {
@@ -63,7 +63,7 @@ bool spans_add_enrolment(
         span->of_case = ZHURNAL__V1__SPAN__OF_SUBJECT;
         span->subject = fact->plan.subject;
         span->from_day = fact->plan.from_day;
-        /* The last day of a school year may be an invalid date. */
+        /* An end computed from the school year may be an invalid date, so make it valid. */
         span->to_day = end != fact->plan.to_day ? fact_day_beside(end + 1, -1) : end;
         return true;
     }

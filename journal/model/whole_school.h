@@ -41,7 +41,7 @@ bool whole_school_share_room(
  * combined class is recorded in this way. */
 bool whole_school_are_joined(
     const struct whole_school_lesson *a, const struct whole_school_lesson *b);
-/* Sets joined_pages of each lesson. */
+/* Lists in each lesson's joined_pages the pages whose lessons are given together with it. */
 bool whole_school_put_joined(const struct whole_school *school);
 
 /* Whether the person is one of those who teach the lesson. */

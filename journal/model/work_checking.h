@@ -15,7 +15,7 @@ struct work_checking {
     uint32_t finished_day;   /* 0: the work is not checked, or there is no such lesson. */
 };
 
-/* Fills *checking. Returns false if there is no memory. */
+/* Finds out whether and when the work was checked. Returns false if there is no memory. */
 bool work_checking_find(
     struct source *source, uint64_t lesson, uint64_t work, struct work_checking *checking);
 

@@ -10,16 +10,16 @@
 #include "proto/short_names.h"
 
 enum {
-    /* The longest accepted chain of references is a void of an answer to a request. */
+    /* How many references are followed. The longest valid chain: void, answer, request. */
     TARGETS_MAX = 4,
-    THREAD_MAX = 2000, /* The longest chain of messages that answer each other. */
+    THREAD_MAX = 2000, /* How many replies of a chain of messages are followed. */
     ENTRY_DRAFT = 1,
 };
 
 enum concern {
     CONCERN_NONE,
     CONCERN_HIS,
-    /* The event is private to another guardian or pupil. So is all that refers to it. */
+    /* The event, and any that refers to it, is private to another guardian or pupil. */
     CONCERN_FOREIGN,
 };
 
@@ -34,7 +34,7 @@ struct named {
     unsigned his;
     unsigned others;  /* Other pupils and guardians. Members of the staff do not count. */
     unsigned foreign; /* How many of the others are guardians to whom the event is private. */
-    bool has_text;    /* A part has the person as its subject. */
+    bool has_text;    /* One of the event's personal texts is about the person. */
     bool has_parts;
 };
 
@@ -57,7 +57,7 @@ static void count_part(
     named->has_text |= part != 0 && whom_is_person(whom, said_subject(said, part));
 }
 
-/* Most fields cannot name a person, and this test avoids the search for their rows. */
+/* Only ids and numbers of texts can name a person. Other fields need no search in wording.c. */
 static bool may_name(const ProtobufCFieldDescriptor *field)
 {
     return field->type == PROTOBUF_C_TYPE_FIXED64 ||
@@ -93,8 +93,8 @@ static struct named named_by(const struct question *q, const struct said *said)
     if (said->event != said->recorded) {
         count_part(q->whom, said, said->recorded->entry_corrected->reason_part, &named);
     }
-    /* A correction belongs to the pupil of what it corrects. If two pupils were merged by mistake
-     * at that time, it names the other one. */
+    /* A correction belongs to the pupil of the corrected fact. The event itself may name another
+     * pupil, if the two were merged by mistake when it was recorded. */
     bool is_correction = said->fact != NULL && said->recorded->replaces != NULL;
     uint64_t owner = is_correction && named.his + named.others == 1 &&
             said->event->kind_case != KIND(GUARDIAN_LINKED)
@@ -113,7 +113,7 @@ bool concern_has_element(
     struct named named = {0};
     count_named(whom, said, element, &named);
     const bool is_of_own_page = whom_lists(&whom->own_pages, values_named(element, "page"));
-    /* The choices and files of a message, and the photos of a work, are shown with their event. */
+    /* A message's choices and files, and a work's photos, are shown whenever their event is. */
     const bool is_for_all = said->event->kind_case == KIND(MESSAGE_SENT) ||
         said->event->kind_case == KIND(HOMEWORK_HANDED_IN);
     return named.his > 0 || is_of_own_page || is_for_all ||
@@ -131,7 +131,8 @@ static bool is_by_other_family(const struct whom *whom, const struct said *said)
                 whom_lists(&whom->other_guardians, said->author)));
 }
 
-/* The head records the letter of a restricted or former guardian without a requester. */
+/* Whether this request for data may come from another guardian. The head records the letter of a
+ * restricted or former guardian without naming a requester. */
 static bool may_be_request_of_another(const struct whom *whom, const struct said *said)
 {
     return said->event->kind_case == KIND(DATA_REQUESTED) &&
@@ -173,7 +174,7 @@ static bool is_roll_call(const struct said *said)
     return said->fact != NULL && said->fact->kind == KIND(ATTENDANCE_TAKEN);
 }
 
-/* A correction repeats the whole attendance record, usually because of another pupil. */
+/* A correction repeats the whole attendance record, so check that it changed this pupil's line. */
 static bool changes_his_presence(const struct whom *whom, const struct said *said)
 {
     const struct fact *before = NULL;
@@ -205,8 +206,8 @@ struct thread {
     struct said first;
     uint64_t about; /* The child that one of these messages names. */
     bool is_foreign;
-    bool has_guardian; /* The export's recipient wrote in it as a guardian, or was named. */
-    /* The person wrote or received the last message: in any role, and in a family's role. */
+    bool has_guardian; /* The guardian who gets the export wrote in the thread, or was named. */
+    /* The person wrote or received the last message: in any role; as a pupil or guardian. */
     bool is_his, is_his_as_family;
 };
 
@@ -292,7 +293,7 @@ static enum concern concern_of_message(const struct question *q, const struct sa
     if (thread.is_foreign) {
         return CONCERN_FOREIGN;
     }
-    /* What a teacher writes to the guardians of single pupils is about these families. */
+    /* A teacher's message to single families is those families' data, and not the teacher's. */
     if (thread.is_his_as_family ||
         (thread.is_his && first->n_pupils == 0 && first->n_guardians == 0)) {
         return CONCERN_HIS;
@@ -321,7 +322,7 @@ struct own_text {
     bool is_found;
 };
 
-/* A text_use_cb. */
+/* A text_use_cb. It notes whether the text is about the pupil's own page. */
 static void note_own_text(void *arg, const struct text_use *use)
 {
     struct own_text *own = arg;
@@ -365,7 +366,7 @@ static bool is_correction(const Zhurnal__V1__Event *event)
     return event->replaces != NULL || event->kind_case == KIND(ENTRY_CORRECTED);
 }
 
-/* An event that names nobody concerns the same person as its target. */
+/* An event that names nobody is about the same person as the event that it refers to. */
 static enum concern concern_of(const struct question *q, struct said *said, unsigned depth);
 static enum concern concern_by_target(
     const struct question *q, struct said *said, const struct named *named, unsigned depth)
@@ -385,7 +386,7 @@ static enum concern concern_by_target(
     if (of_target == CONCERN_HIS || (is_author && event_table_is_family(said->role))) {
         return CONCERN_HIS;
     }
-    /* The reason why a teacher has voided a mark is about that pupil, whatever its subject says. */
+    /* The reason for voiding a mark is about the mark's pupil, whoever it is filed under. */
     bool is_about_others = is_author && has_target && named_by(q, &target).others > 0;
     bool is_own_service = is_author &&
         wording_section((uint32_t)said->event->kind_case) ==
@@ -434,7 +435,7 @@ static enum concern concern_of(const struct question *q, struct said *said, unsi
     if (named.his > 0) {
         return CONCERN_HIS;
     }
-    if (named.others > 0) { /* A guardian has signed a diary, or asked about a child. */
+    if (named.others > 0) { /* For example, a guardian has signed his child's diary. */
         return whom_is_person(q->whom, said->author) && event_table_is_family(said->role)
             ? CONCERN_HIS
             : CONCERN_NONE;
@@ -460,18 +461,18 @@ bool concern_has_text(struct source *source, const struct whom *whom, const stru
     const struct named named = named_by(&q, said);
     bool has_others = named.others > 0 ||
         (said_find_target(source, said, &target) && named_by(&q, &target).others > 0);
-    /* Two sisters may share the part with their surname, and its subject is only one of them. */
+    /* Show it even if `subject` differs: two sisters may share one text with their surname. */
     if (named.his > 0 && !has_others) {
         return true;
     }
-    /* A remark has the teacher as its subject. */
+    /* A remark on the pupil's own page is shown, although it is filed under the teacher. */
     if (!is_reason && !has_others && concern_has_text_on_own_page(source, whom, said, part)) {
         return true;
     }
     /* The reason for correcting an inspection may speak of any of its pages. */
     has_others |= said->event->kind_case == KIND(INSPECTION_RECORDED) &&
         said->event->inspection_recorded->n_pages > 1 && whom->own_pages.count > 0;
-    /* A message or a homework for several pupils has its author as its subject. */
+    /* The text of a message or homework for several pupils is filed under its author. */
     return (subject == said->author || whom_is_guardian(whom, subject)) &&
         !(is_reason && has_others);
 }

@@ -77,7 +77,7 @@ static bool end_tally(struct export *e)
     return ok && add_item(e, item);
 }
 
-/* Only counts a staff member's event, because the event is about pupils. `label` is static. */
+/* A staff member's event about pupils is only counted, and not listed. `label` is static. */
 static bool add_to_tally(struct export *e, const struct said *said, const char *label)
 {
     struct day_tally *tally = &e->tally;
@@ -271,7 +271,7 @@ int reads_export_person(struct reading *reading, const void *request, void *repl
     struct export e = {.answer = &reading->source, .reply = reply};
     struct facts *facts = &reading->source.facts;
     uint64_t guardian;
-    /* At an earlier index, a merge that was a mistake would give the records of another child. */
+    /* Use today's merges: a wrong merge, voided since, would export another child's records. */
     facts->merges.as_of = facts->last_index = 0;
     int status = check_rights(reading, asked, &guardian);
     if (status != STATUS_OK) {

@@ -1,9 +1,8 @@
-/* ExportPerson: all that the journal holds about one person. It has the form of reading.h.
+/* ExportPerson: all that the journal holds about one person. It is a read call (reading.h).
  *
  * The call reads the school's entries in the log, because the facts have neither refused entries
- * nor all events. Each answer covers a bounded number of them, so a read transaction never gets
- * old.
- */
+ * nor all events. Each answer covers a limited number of entries, so that no read transaction stays
+ * open for long. */
 #ifndef JOURNAL_PERSON_EXPORT_PERSON_H
 #define JOURNAL_PERSON_EXPORT_PERSON_H
 

@@ -1,5 +1,5 @@
-/* The heading before the items of an export: whom it is about, what article 14 of FZ-152 asks the
- * school to state, and what the export leaves out. Threads: the source's. */
+/* The heading of an export: whom it is about, what the school must state by article 14 of the law
+ * on personal data (FZ-152), and what the export leaves out. Threads: the source's. */
 #ifndef JOURNAL_PERSON_HEADING_H
 #define JOURNAL_PERSON_HEADING_H
 

@@ -82,7 +82,7 @@ static void add(struct making *m, const char *label, const char *text)
 
 /* ---- names ---- */
 
-/* Another guardian of this child may work at the school, and his name must not be shown. */
+/* Returns "" for a staff member who is also the child's other guardian, whose name is private. */
 static const char *staff_name(struct making *m, uint64_t person)
 {
     return person == 0 || whom_lists(&m->whom->other_guardians, person)
@@ -94,7 +94,7 @@ static const char *name_in_field(struct making *m, const struct wording_field *r
 {
     const struct whom *whom = m->whom;
     if (row->form == WORDING_STAFF) {
-        /* In a refused event, such a field may name anybody. */
+        /* In a refused event a field for staff may name anybody, so others' names are hidden. */
         return m->said->is_accepted || whom_is_person(whom, id) ? staff_name(m, id) : "";
     }
     bool may_name = row->label[0] != '\0' && !whom_is_person(whom, id) &&
@@ -136,7 +136,7 @@ static void set_subject(struct making *m, uint64_t subject)
     }
 }
 
-/* Sets the item's subject, and returns whose page it is. */
+/* Sets the item's school subject, and returns whom the page is for, such as a class's name. */
 static const char *read_page(struct making *m, uint64_t page)
 {
     const struct fact *opened = find(m, ROW_PAGE, page, KIND(PAGE_OPENED));
@@ -193,7 +193,7 @@ static const char *part_text(struct making *m, const struct wording_field *row, 
     if (event->kind_case == KIND(SUBSCRIPTION_SET) &&
         event->subscription_set->channel != ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL &&
         event->subscription_set->channel != ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_SMS) {
-        return ""; /* The address of an app or of a push is a token. */
+        return ""; /* An app's or a push's address is only a token, so it is not shown. */
     }
     const char *withheld =
         event->kind_case == KIND(MESSAGE_SENT) ? whom_withheld(m->whom, m->said) : NULL;
@@ -335,7 +335,7 @@ static const struct fact *add_roll_call(struct making *m)
             absence->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
         add(m, "Причина", is_absent ? reason_of_absence(m, absence->day) : "");
     }
-    /* Corrections for other pupils have no items, so this item is in force as long as they are. */
+    /* Skip corrections that changed only other pupils: they leave this item in force. */
     const struct fact *last = absence != NULL ? absence : said->fact;
     while (!fact_stood_at(last, m->brief->facts.as_of)) {
         const struct fact *roll = facts_find_in(said->row, last->gone_index, last->gone_event);
@@ -372,8 +372,8 @@ static void put_state(struct making *m, const struct fact *fact)
         item_moment(m->brief, gone.recorded_at_ms));
 }
 
-/* The sentence omits the id that it refers to, which may be another pupil's, and its advice to the
- * author. */
+/* Adds why the entry was refused. The usual sentence is given without its id, which may be another
+ * pupil's, and without its advice to the author. */
 static void put_refusal(struct making *m, const struct verdict *verdict)
 {
     const struct verdict bare = {.outcome = verdict->outcome, .rule = verdict->rule};
@@ -396,7 +396,7 @@ static const char *title_of(uint32_t kind)
     return row != NULL ? row->russian : "Запись";
 }
 
-/* A void is listed beside the event that it has voided. */
+/* Describes the event that this one refers to. A void goes into that event's section. */
 static void add_target(struct making *m)
 {
     const struct said *said = m->said;
@@ -416,7 +416,7 @@ static void add_target(struct making *m)
             read_lesson(m, scope.lesson);
         }
     }
-    /* The version of an attendance record that it replaces may have no item. */
+    /* Do not refer to an earlier attendance record, because the export may not list it. */
     if (kind != KIND(ATTENDANCE_TAKEN)) {
         add_number_of_entry(m, is_correction ? "Вместо записи" : "К записи", target.index);
     }
@@ -452,7 +452,7 @@ Zhurnal__V1__PersonItem *item_of(const struct item_sources *sources, const struc
     }
     uint32_t kind = (uint32_t)said->event->kind_case;
     const struct fact *fact = said->fact;
-    if (lesson_texts_at(said->event, 0, &(struct lesson_text){0})) { /* A block may hide them. */
+    if (lesson_texts_at(said->event, 0, &(struct lesson_text){0})) { /* Texts may be blocked. */
         message = said_message(source_event(m.brief, fact != NULL ? fact : &m.at));
     }
     m.ok = true;

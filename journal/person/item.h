@@ -9,8 +9,8 @@
 #include <zhurnal/v1/report.pb-c.h>
 
 struct item_sources {
-    struct source *answer; /* Its arena gets the item, and it keeps the rows with names. */
-    struct source *brief;  /* The source in which `said` was read. */
+    struct source *answer; /* The item is allocated in its arena, and names are read through it. */
+    struct source *brief;  /* The short-lived source in which the event was read. */
 };
 
 /* NULL: no memory. verdict is that of the event's entry. */

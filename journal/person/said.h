@@ -16,7 +16,7 @@ struct said {
     uint32_t role;
     bool is_accepted;
     const Zhurnal__V1__Event *recorded;
-    /* Equal to `recorded`, but said_find_fact() turns an EntryCorrected into the whole event. */
+    /* The same as `recorded`, until said_find_fact() expands an EntryCorrected to a whole event. */
     const Zhurnal__V1__Event *event;
     /* These two are set by said_find_fact(). */
     const struct fact *fact; /* The first fact that the event has stored, or NULL. */

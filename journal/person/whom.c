@@ -24,8 +24,8 @@ bool whom_lists(const struct whom_ids *ids, uint64_t id)
     return numbers_have(ids->at, ids->count, id);
 }
 
-/* A refused message has no facts that say which child it is about. So every link counts that is
- * closed today, or was closed when the message was recorded. */
+/* A refused message has no facts that say which child it is about. So this checks whether any of
+ * the receiver's guardian links is closed today, or was closed when the message was recorded. */
 static bool has_closed_link(const struct message_reader *receiver, uint64_t index)
 {
     struct facts *now = receiver->facts;
@@ -39,7 +39,7 @@ static bool has_closed_link(const struct message_reader *receiver, uint64_t inde
     return false;
 }
 
-/* The head prints the export for a guardian, so it must not have what is closed to him. */
+/* The head may print the export for a guardian, so texts closed to that guardian are hidden. */
 const char *whom_withheld(const struct whom *whom, const struct said *message)
 {
     const struct message_reader receiver = {.facts = whom->reader.facts,
@@ -81,7 +81,7 @@ static bool add_person(struct source *source, struct whom_ids *ids, uint64_t per
     return ok;
 }
 
-/* Links that have ended or were voided count too, because leaving a name out harms nobody. */
+/* Lists the guardians whose names are hidden. Former ones count too: hiding harms nobody. */
 static bool add_guardians_of(struct whom *whom, struct source *source, uint64_t pupil)
 {
     bool ok = true;

@@ -15,7 +15,7 @@ struct whom_ids {
 };
 
 struct whom {
-    /* The next two have all ids that were merged into the person. The kept id is the first. */
+    /* `person` and `guardian` each list all ids merged into one person, the surviving id first. */
     struct merges_ids person;
     struct merges_ids guardian; /* The guardian who gets the export of a pupil. May be empty. */
     /* All others who were ever guardians of the person, or of a child of the person. */
@@ -23,11 +23,11 @@ struct whom {
     struct whom_ids siblings;  /* The other pupils whose guardian `guardian` ever was. */
     struct whom_ids children;  /* The pupils whose data the person may read today, as a guardian. */
     struct whom_ids own_pages; /* The pages that were opened for this pupil alone. */
-    /* The person who asks. The head gets withdrawn texts, as an auditor does. */
+    /* The caller, as a reader of messages. The head gets withdrawn texts, as an auditor does. */
     struct message_reader reader;
 };
 
-/* Both ids must be kept ids (merges.h), and guardian may be 0. False: no memory. */
+/* Both ids must be results of merges_kept(), and guardian may be 0. False: no memory. */
 bool whom_init(
     struct whom *whom, struct source *source, uint64_t person, uint64_t guardian, uint32_t today);
 

@@ -242,7 +242,8 @@ static const struct wording_field FIELDS[] = {
     FIELD_OF("NoticeRef", "event", LEFT_OUT, TECHNICAL),
 };
 
-/* Fields of one name may have different types, and a refused entry can hold any event. */
+/* Whether a field of this type can be shown in this form. The name alone does not say that: fields
+ * of one name may have different types, and a refused entry can hold any event. */
 static bool fits_type(enum wording_form form, ProtobufCType type)
 {
     const bool is_message =

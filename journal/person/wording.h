@@ -14,9 +14,9 @@ enum wording_form {
     WORDING_LEFT_OUT, /* The field is not shown, and the row's label says why. */
     /* Ids of persons. */
     WORDING_PERSON,   /* A pupil, or anybody else whose affairs are private. */
-    WORDING_GUARDIAN, /* The event is private to this guardian, whichever child it names. */
+    WORDING_GUARDIAN, /* A guardian. The event is private to him, whichever child it names. */
     WORDING_STAFF,
-    /* Ids of things, which are shown by their names. */
+    /* Ids of classes, subjects and so on. The export shows their names instead. */
     WORDING_CLASS,
     WORDING_GROUP,
     WORDING_SUBJECT,
@@ -27,7 +27,8 @@ enum wording_form {
     /* Values. */
     WORDING_STRING,
     WORDING_PART,
-    WORDING_REASON_PART, /* It may speak of any person whom the event or its target names. */
+    /* The text of a reason. It may be about anybody whom the event, or its target, names. */
+    WORDING_REASON_PART,
     WORDING_DAY,
     WORDING_MOMENT,
     WORDING_NUMBER,
@@ -46,7 +47,7 @@ struct wording_field {
     const char *message; /* The row is for this message alone, such as "NoticeRef". NULL: any. */
 };
 
-/* NULL: the field has no row. */
+/* Returns how the export shows this field, or NULL if the table does not list the field. */
 const struct wording_field *wording_of_field(
     const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field);
 

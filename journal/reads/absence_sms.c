@@ -9,7 +9,7 @@ struct absences {
     size_t n_at;
 };
 
-/* Absences are divided into parts by the time at which they were first recorded. */
+/* When an absence was first recorded, relative to the subscription and to its newest version. */
 enum part { BEFORE_SUBSCRIPTION, BEFORE_NEWEST_VERSION, SINCE_NEWEST_VERSION, PARTS };
 
 /* All absences of the pupil's day, including those that are no longer in force. */
@@ -26,7 +26,8 @@ bool absence_sms_covers(const struct fact *fact)
         fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
 }
 
-/* A corrected roll call repeats an absence. The new version stays in the part of the old one. */
+/* Returns when the absence was first recorded. A corrected roll call repeats an absence, and the
+ * new version then counts as old as the first. */
 static enum part part_of(const struct missed_day *day, const struct fact *absence)
 {
     for (enum part part = 0; part < PARTS; part++) {
@@ -95,8 +96,8 @@ static bool is_last(const struct absences *all, const struct fact *absence)
     return true;
 }
 
-/* The first absence may be corrected before a front end has read it. Later ones trigger no SMS, so
- * this returns one in force that has followed it without a gap, or NULL. */
+/* Returns the absence if it is in force, or else one that followed it without a gap, or NULL. The
+ * first may be corrected before a front end reads it, and later ones trigger no SMS. */
 static const struct fact *find_in_force(const struct absences *all, const struct fact *absence)
 {
     while (absence != NULL && absence->gone_index != 0) {

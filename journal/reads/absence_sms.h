@@ -9,10 +9,10 @@
 /* Whether the fact says that a pupil was absent. Being late does not count. */
 bool absence_sms_covers(const struct fact *fact);
 
-/* Sets *page to that of the lesson which the SMS names, or to 0 if this absence triggers no SMS.
- * is_gone: ask about its removal. Absences from before the subscription were never sent, and do not
- * count. The subscription's newest version starts the day again: the older one may have lacked the
- * topic, or had another number. False: no memory. */
+/* Sets *page to the page of the lesson that the SMS names, or to 0 if this absence triggers no SMS.
+ * With is_gone, the question is about the absence's removal. Absences from before the subscription
+ * were never sent, and do not count. After a change of the subscription, the next absence triggers
+ * a new SMS: the old version may have lacked the topic, or had another number. False: no memory. */
 bool absence_sms_find(struct source *source, const struct fact *absence, bool is_gone,
     const struct fact *subscription, uint64_t *page);
 

@@ -14,7 +14,7 @@ struct found_actions {
     size_t n_at;
 };
 
-/* The head hides a former name after an adoption, and then the change itself is a secret. */
+/* Whether the former name is hidden, as after an adoption. The renaming is then a secret too. */
 static bool is_from_hidden_name(struct source *source, const struct unusual_action *action)
 {
     struct source then;
@@ -46,7 +46,7 @@ static void keep_action(void *arg, const struct unusual_action *action)
     }
 }
 
-/* The other parent's merges are shown, as they give access to the diary. His codes are not. */
+/* Shows the other parent's merges, which give access to the diary, but not his sign-in codes. */
 static void find_of_child(const struct unusual_search *search, uint64_t pupil)
 {
     unusual_actions_find(search, pupil);
@@ -103,7 +103,7 @@ bool access_notes_add(struct reading *reading, Zhurnal__V1__GetPersonResponse *o
     unusual_actions_find(&search, access->person);
     for (size_t i = 0; i < access->count; i++) {
         const uint64_t pupil = access->grants[i]->pupil;
-        /* As of an earlier index, the pupil may be merged with another family's child. */
+        /* Check the right to each id: in the past the pupil may be merged with another child. */
         if (read_rights_as_family(access, pupil) &&
             reading_may_read_private(reading, merges_kept(&found.source->facts, pupil))) {
             find_of_child(&search, pupil);

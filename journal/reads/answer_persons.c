@@ -78,7 +78,7 @@ static void walk(const ProtobufCMessage *parent, value_cb each, void *arg)
 /* ---- pupils ---- */
 
 struct asker {
-    uint64_t person; /* 0: there is no actor. */
+    uint64_t person; /* The person who reads. 0: the call has no actor. */
     struct facts *facts;
     struct read_objects *objects;
 };
@@ -100,7 +100,7 @@ static bool add_pupil(void *arg, struct answer_value value)
 {
     const struct asker *asker = arg;
     if (value.message != NULL) {
-        /* The author's list of a whole class is logged as the class, and not as each pupil. */
+        /* The receipts or answers of a whole class go to the access log as that one class. */
         const bool is_of_author = value.message->descriptor == &zhurnal__v1__receipts__descriptor ||
             (value.message->descriptor == &zhurnal__v1__question__descriptor &&
                 values_message(value.parent, "receipts") != NULL);
@@ -168,7 +168,7 @@ static void add_addressee(struct adding *a, const Zhurnal__V1__Message *letter)
     }
 }
 
-/* A pupil's birth date needs no line in the access log, because his class's line covers it. */
+/* Logs the person for a telephone or an adult's birth date. A pupil's is covered by his class. */
 static void add_card(struct adding *a, const Zhurnal__V1__Person *card)
 {
     const bool is_pupil =
@@ -207,7 +207,7 @@ static void add_other_of_action(void *arg, const struct unusual_action *action)
         noting->adding, action->recorded_at_ms == noting->recorded_at_ms ? action->other : 0);
 }
 
-/* A note about a new guardian link shows that parent's name, so the parent is logged. */
+/* A note about a new guardian link shows that parent's name, so he goes to the access log. */
 static void add_other_of_note(struct adding *a, const Zhurnal__V1__AccessNote *note)
 {
     struct noting noting = {a, note->recorded_at_ms};

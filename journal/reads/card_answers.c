@@ -20,7 +20,7 @@ bool card_answers_protection(struct reading *reading, Zhurnal__V1__Protection **
     return true;
 }
 
-/* Each draw (a request for a code from the card) gets the card's next number. */
+/* Finds which numbered code of a sign-in card to ask for. Each request (draw) takes the next. */
 struct numbering {
     struct fact_list draws;
     size_t skipped;       /* Numbers skipped by restores and recoveries since the card's issue. */
@@ -77,7 +77,8 @@ bool card_answers_person(struct reading *reading, Zhurnal__V1__Person *person)
     return person->card->giver_name != NULL;
 }
 
-/* An older draw belongs to a session that has ended with its password or its epoch. */
+/* Sets which code the session was asked for. A request older than the password, or than the last
+ * restore, is ignored, because its session has ended. */
 static bool add_drawn(struct source *source, const struct numbering *numbers, uint64_t since_index,
     uint64_t session, Zhurnal__V1__GetCredentialResponse *out)
 {

@@ -16,7 +16,7 @@ struct answer {
     Zhurnal__V1__GetTimetableResponse *reply;
 };
 
-/* The conflict must be complete, because its size counts. */
+/* Fill in the conflict before this call, because its size decides whether it fits the answer. */
 static bool add(struct answer *a, Zhurnal__V1__Conflict *conflict)
 {
     Zhurnal__V1__GetTimetableResponse *reply = a->reply;
@@ -121,7 +121,7 @@ static bool share_class(const Zhurnal__V1__PageSummary *a, const Zhurnal__V1__Pa
     return share;
 }
 
-/* Checks single pupils last, because that needs a read of their rows. */
+/* Finds whether a pupil has both lessons. Classes are compared first, to avoid reading pupils. */
 static bool find_common_pupil(struct answer *a, struct pair pair, bool *is_found)
 {
     const bool is_class_first = pair.first->page->summary->class_id != 0;
@@ -158,7 +158,7 @@ static bool add_pair(struct answer *a, Zhurnal__V1__ConflictKind kind, struct pa
     return SOURCE_ADD(a->source, conflict, lessons, pair.second->shown) && add(a, conflict);
 }
 
-/* Joined lessons share their teacher and their room, but no pupil can attend both. */
+/* Lessons that are given together may share a teacher and a room, but not a pupil. */
 static bool check_pair(struct answer *a, struct pair pair)
 {
     if (!lesson_time_overlaps(pair.first->time, pair.second->time) ||

@@ -102,7 +102,8 @@ static bool is_letter(uint16_t kind)
     return scope.is_message && !scope.is_for_head;
 }
 
-/* A proposed block must not reveal to the head a text that no other call shows him. */
+/* Whether the preview of a proposed block of texts may quote this text. It must not reveal to the
+ * head a text that no other call shows him. */
 static bool may_show(struct counting *c, uint64_t index, const struct coverage_tried *part)
 {
     struct verdict verdict;
@@ -124,7 +125,7 @@ static bool add_to_list(struct counting *c, const struct record *record,
     (void)wire_first(record->payload, ENTRY_DRAFT, &draft);
     (void)wire_first(draft, DRAFT_ENTRY_ID, &id);
     (void)wire_first(draft, DRAFT_ACTOR, &actor);
-    /* The id is borrowed from the log: see reading_answer(). */
+    /* The id points into the log, and is valid until the reader's transactions end. */
     text->entry_id = (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)id.data, .len = id.size};
     text->index = record->index;
     text->recorded_at_ms = entry_recorded_at(record->payload);
@@ -228,7 +229,6 @@ static bool find_texts(
     return indexes->data != NULL;
 }
 
-/* Counts the texts in the school's entries, from the newest entry to the oldest. */
 static bool count_school(struct counting *c, uint64_t school)
 {
     const struct journal_reader *reader = c->source->reader;

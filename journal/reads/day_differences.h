@@ -7,19 +7,19 @@
 
 #include "journal/reads/pupil_plans.h"
 
-/* The struct must not be moved in memory. */
+/* The plans at the two indexes that are compared. The struct must not be moved in memory. */
 struct day_differences {
     struct pupil_plans before, after;
-    int64_t now_ms;     /* Both times are in the school's local time. */
+    int64_t now_ms;     /* This time and changed_ms are in the school's local time. */
     int64_t changed_ms; /* When the entry at the later index was recorded. */
 };
 
 struct day_difference {
     Zhurnal__V1__PupilDay *before, *after; /* NULL: the day is the same, or it is over. */
     bool has_timetables;                   /* There is a timetable at both indexes. */
-    bool changes_start;                    /* Once the day has begun, only a new `state` counts. */
+    bool changes_start; /* The start differs. Once the day has begun, only a new `state` counts. */
     bool changes_end;
-    bool has_come; /* By `before`, the pupil is at school already. */
+    bool has_come; /* By the old plan, the pupil is at school already. */
 };
 
 struct pupil_difference {
@@ -42,7 +42,7 @@ struct class_pupils {
     struct class_pupil **at;
     size_t n_at;
 };
-/* Lists the pupils of those days at the later index, by class and always in the same order. */
+/* Lists the pupils of the compared days at the later index, by class, in a stable order. */
 bool day_differences_list_pupils(struct day_differences *all, struct class_pupils *pupils);
 /* The class that the pupil enters last on those days, or 0. */
 uint64_t day_differences_class_of(struct day_differences *all, uint64_t pupil);

@@ -24,16 +24,16 @@ struct response {
     const Zhurnal__V1__NoticeRef *only;
     Zhurnal__V1__ListNoticesResponse *reply;
     struct day_differences claimed;
-    struct day_differences later; /* From `claimed` to the newest DaysProgress, if has_later. */
+    struct day_differences later; /* The changes after those, up to the newest DaysProgress. */
     bool has_later;
-    struct day_differences beyond; /* Like `claimed`, for the days after its last one. */
+    struct day_differences beyond; /* The same two indexes as `claimed`, but for later days. */
     bool has_beyond;
     size_t changes;
     /* The remaining fields are about the current pupil. */
     Zhurnal__V1__Notice draft;
     struct pupil_difference found, found_later;
     bool lasts[DAY_NOTIFICATIONS_DAYS]; /* This day's change applies to later weeks too. */
-    Zhurnal__V1__DayChange with_tasks;  /* The pupil's subscribers share these tasks. */
+    Zhurnal__V1__DayChange with_tasks;  /* The last change with its homework, kept for reuse. */
 };
 
 /* ---- who is notified of what ---- */
@@ -52,8 +52,8 @@ static bool is_notified(const struct day_differences *all, const struct day_diff
         !outlooks_come_in_time(subscription, all->changed_ms, day->after->day);
 }
 
-/* A delayed notification omits a day that the later one covers. But an SMS names only the start or
- * the end that has changed, so the other of the two is still sent. */
+/* A delayed notification omits a day that a later notification covers. But an SMS names only the
+ * start or the end of the day, so it is still sent if the later one lacks that change. */
 static struct day_difference difference_for(
     const struct response *r, int i, const struct fact *subscription)
 {
@@ -175,7 +175,7 @@ static uint64_t family_of(const struct reading *reading, uint64_t pupil)
     return first != 0 ? first : pupil;
 }
 
-/* The reply's list has room for all pupils. */
+/* Lists the family if a day of the pupil starts differently. The list has room for all pupils. */
 static void note_family(struct response *r)
 {
     Zhurnal__V1__ListNoticesResponse *reply = r->reply;
@@ -221,7 +221,7 @@ static bool note_lasting(struct response *r, uint64_t pupil)
     return true;
 }
 
-/* Uses the current names and rights. An old index would notify a parent who is now restricted. */
+/* Names and rights are the current ones, so that a parent who is restricted now is not notified. */
 static bool add_pupil(struct response *r, struct class_pupil whose)
 {
     struct source *source = &r->reading->source;
@@ -238,7 +238,7 @@ static bool add_pupil(struct response *r, struct class_pupil whose)
         return true;
     }
     source_name_of(source, whose.pupil, &name);
-    r->with_tasks.after = NULL; /* Classmates share a day, but not all of its homework. */
+    r->with_tasks.after = NULL; /* Forget the last pupil's tasks: homework may differ in a class. */
     r->draft.ref->pupil = whose.pupil;
     r->draft.given_name = source_text(source, name.given_name);
     r->draft.class_name = source_class_name(source, whose.class_id);

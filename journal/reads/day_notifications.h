@@ -8,11 +8,12 @@
 #include "journal/model/reading.h"
 #include "journal/reads/pupil_day.h"
 
-/* The caller has checked the request. */
+/* Fills the reply with the notifications of changed days. The caller has checked the request. */
 bool day_notifications_read(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply);
 
-/* Adds the newest FamiliesUnreached of each claim of these days, if it lists any family. */
+/* Adds which families were not told of changes to these days: the newest FamiliesUnreached of each
+ * DaysProgress, if it lists any family. */
 bool day_notifications_add_unreached(
     struct source *source, struct day_span days, Zhurnal__V1__GetTimetableResponse *reply);
 

@@ -23,8 +23,8 @@ static bool is_gone(const struct search *s, const struct fact *fact)
     return fact->index <= source_index(s->source) && !facts_in_force(&s->source->facts, fact);
 }
 
-/* Returns the next version of a fact that is no longer in force, or NULL if it was voided. A
- * corrected roll call voids what it no longer says of the pupil. */
+/* Returns the next version of a fact that is no longer in force, or NULL if it was voided. An
+ * absence counts as voided if the corrected roll call no longer lists the pupil. */
 static const struct fact *next_version(const struct search *s, const struct fact *fact)
 {
     const struct fact_list list = event_table_first_row(&s->source->facts, fact);

@@ -107,7 +107,7 @@ static bool put_resolved(struct hours *h, const struct schedule_resolved *resolv
 
 /* ---- the hours of a page ---- */
 
-/* A teacher who gives no homework records that as homework. So without any, it may still come. */
+/* Whether homework may still come. A teacher who gives none records that as a homework too. */
 static bool may_give_homework(struct hours *h, const struct schedule_lesson *lesson)
 {
     return lesson->held == 0 ||
@@ -115,7 +115,7 @@ static bool may_give_homework(struct hours *h, const struct schedule_lesson *les
             h->source, facts_with_history(&h->source->facts, ROW_LESSON, lesson->held, 0));
 }
 
-/* What the earlier days pass on to the page's next lesson. */
+/* What earlier days leave for the page's next lesson: expected homework, and homework moved on. */
 struct left {
     bool is_awaited;                     /* The last lesson may still give homework. */
     Zhurnal__V1__PageHomework **carried; /* Homework due at lessons that did not take place. */
@@ -153,8 +153,8 @@ static bool find_extra_lesson(struct hours *h, uint64_t page, uint32_t day, bool
     return ok;
 }
 
-/* For a day without a lesson of the page: whether homework moves on to the next lesson. Without a
- * timetable the lesson may merely be not recorded yet. */
+/* For a day without a lesson of the page: whether homework due then moves to the next lesson.
+ * Without a timetable it usually stays, because the day's lesson may just not be recorded yet. */
 static bool find_moves_on(
     struct hours *h, struct schedule *schedule, uint32_t day, uint64_t index, bool *moves_on)
 {
@@ -188,7 +188,8 @@ static bool carry_homework(
     return true;
 }
 
-/* Below level 13 only a cancelled lesson passes its homework on, as printed diaries show. */
+/* Updates `left` for one earlier day. Below level 13 only a cancelled lesson passes its homework
+ * on, because diaries that were printed then show that. */
 static bool note_day(struct hours *h, struct schedule *schedule, uint32_t day,
     const struct schedule_day *lessons, struct left *left)
 {
@@ -201,7 +202,7 @@ static bool note_day(struct hours *h, struct schedule *schedule, uint32_t day,
         carry_homework(h, schedule, day, left);
 }
 
-/* Calls note_day() for the days before this one, from the last lesson that took place on. */
+/* Calls note_day() for each day before `day`, beginning with the last lesson that took place. */
 static bool note_earlier_days(
     struct hours *h, struct schedule *schedule, uint32_t day, struct left *left)
 {
@@ -219,8 +220,8 @@ static bool note_earlier_days(
     return ok;
 }
 
-/* A lesson that is held outside the timetable gets its hour later, from its diary line. It gets one
- * here only if homework is carried over to it. */
+/* Adds the diary row (hour) of a planned lesson. A lesson outside the timetable gets its row later,
+ * from its diary line, unless homework is carried over to it. */
 static bool add_planned(
     struct hours *h, struct schedule *schedule, struct schedule_lesson *lesson, struct left *left)
 {
@@ -250,7 +251,7 @@ static bool add_planned(
     return put_resolved(h, &resolved, hour);
 }
 
-/* An enrolment's limits may be invalid dates, so days are counted from a valid one. */
+/* Steps day by day to the enrolment's start, because that itself may be an invalid date. */
 static uint32_t first_day_of(const struct page_enrolment *enrolment, uint32_t from)
 {
     while (from < enrolment->days.from && from <= enrolment->days.to) {
@@ -407,8 +408,8 @@ static Hour *hour_of(const struct hours *h, const Zhurnal__V1__PlannedWork *work
     return NULL;
 }
 
-/* A line may have the work as homework (diary_works.h). If it has other homework too, an hour shows
- * the line already. */
+/* Links the hour to the diary line that shows its work as homework (diary_works.h). If that line
+ * has real homework too, another hour shows it already. */
 static void join_work_as_homework(struct hours *h, const struct diary_lines *lines, Hour *hour)
 {
     const size_t number = diary_line_number_of_due(lines, hour->page, hour->day);
@@ -496,8 +497,8 @@ static void count_hour(Zhurnal__V1__PupilDay *day, const Hour *hour)
     }
 }
 
-/* Call it while the reply has only the hours of the timetable. A lesson that a shared group has
- * held without the pupil's class must not make his day off a school day. */
+/* Call this before lessons outside the timetable are added to the reply. Otherwise a lesson that a
+ * shared group has held without the pupil's class would make his day off a school day. */
 static bool add_days(struct hours *h, struct day_span days)
 {
     size_t next = 0;

@@ -5,7 +5,7 @@
 static bool read_hours(struct source *source, const struct diary_lines *lines,
     const Zhurnal__V1__GetDiaryResponse *reply, Zhurnal__V1__MissedDay *missed)
 {
-    /* Without a timetable only recorded hours are known, so a single one is not a whole day. */
+    /* One missed lesson is never a whole day: without a timetable, others may be unknown. */
     missed->whole_day = reply->n_hours > 0 && missed->lessons > 1;
     for (size_t i = 0; i < reply->n_hours; i++) {
         Zhurnal__V1__DiaryHour *hour = reply->hours[i];

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-/* Moves the last pointer of a list to this position. */
 static void move_last(void *list, size_t count, size_t position)
 {
     void **at = list;
@@ -33,7 +32,7 @@ static Zhurnal__V1__DiaryLesson *insert_line(struct source *source,
     const struct diary_line empty = {.enrolment = enrolment, .day = work->day};
     Zhurnal__V1__DiaryLesson *lesson = diary_line_read(source, &empty, 0);
     *line = empty;
-    line->has_due = true; /* It is set only now, because the day may have others' homework. */
+    line->has_due = true; /* Set after the read, which would else add other pupils' homework. */
     size_t position = 0;
     while (position < lines->n_at && is_before(lines->at[position], work)) {
         position++;
@@ -49,8 +48,8 @@ static Zhurnal__V1__DiaryLesson *insert_line(struct source *source,
 bool diary_works_add_as_homework(struct source *source, const struct planned_works *works,
     struct diary_lines *lines, Zhurnal__V1__GetDiaryResponse *reply)
 {
-    /* A cached line has its homework encoded already. So in all lines the works go before the
-     * homework, and the last work is added first. */
+    /* A cached line's homework is encoded already, so works can only be put before it. All lines do
+     * the same, and the loop runs backwards to keep the works in order. */
     for (size_t i = works->n_at; i > 0; i--) {
         const Zhurnal__V1__PlannedWork *work = works->at[i - 1];
         if (work->is_from_homework) {

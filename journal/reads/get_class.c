@@ -23,7 +23,7 @@ static struct day_span days_of(const struct fact *period)
     return (struct day_span){period->period.first_day, period->period.last_day};
 }
 
-/* id 0: today's period. Exams have no means, so during them the last quarter is shown. */
+/* An id of 0 means today's period. During exams, which have no means, that is the last quarter. */
 static int find_periods(struct response *r, uint64_t id, uint8_t grade, bool all_of_year)
 {
     const struct day_span always = {0, READING_LAST_DAY};

@@ -39,7 +39,7 @@ static bool add_answer(
 static uint32_t text_part(const Zhurnal__V1__Event *event, uint64_t remark)
 {
     if (event->kind_case != KIND(INSPECTION_RECORDED)) {
-        return 0; /* The event cannot be read. */
+        return 0; /* source_event() could not read the event, and gave an empty one. */
     }
     for (size_t i = 0; i < event->inspection_recorded->n_remarks; i++) {
         if (event->inspection_recorded->remarks[i]->remark == remark) {
@@ -105,8 +105,8 @@ static bool sign_off(struct response *r, const struct fact *fact, uint64_t perio
     return lock->author_name != NULL;
 }
 
-/* Any unlock cancels the signature of the year (events/inspections.c): until it is signed again,
- * the year has no lock. A year that is itself unlocked keeps its lock, which says until when. */
+/* Any unlock cancels the signature of the year (events/inspections.c), so this removes the year's
+ * lock from the answer. If the year itself is unlocked, its item stays, to say until when. */
 static void undo_year(struct response *r, const struct fact *unlocked)
 {
     Zhurnal__V1__PageControl *page = r->page;
@@ -125,7 +125,7 @@ static void undo_year(struct response *r, const struct fact *unlocked)
     page->n_locks = kept;
 }
 
-/* YearClosed also locks a period that nobody has signed. It is listed while an unlock runs. */
+/* YearClosed locks unsigned periods too. This lists such a lock while an unlock of it lasts. */
 static bool lock_by_closing(struct response *r, const struct fact *unlocked)
 {
     const uint64_t id = unlocked->control.period;
@@ -154,7 +154,8 @@ static bool unlock(struct response *r, const struct fact *fact)
 
 /* ---- changes since the signing ---- */
 
-/* A period that was signed keeps its own signature, so closing a year hides no change. */
+/* Adds the locks of a closed year's periods. A period that was signed keeps its own signature, so
+ * that closing the year hides no change made after the signing. */
 static bool lock_closed_year(struct response *r, const struct fact *opened)
 {
     const struct day_span always = {0, READING_LAST_DAY};

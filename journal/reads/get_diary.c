@@ -218,7 +218,6 @@ static int read_hours(struct diary *d)
 
 /* ---- the call ---- */
 
-/* These return the Monday and the Sunday of the day's week. */
 static uint32_t monday_of(uint32_t day)
 {
     return civil_day_of_number(civil_day_number(day) - (int64_t)civil_day_weekday(day) + 1);
@@ -254,7 +253,7 @@ static bool add_weeks(struct diary *d, struct fact_list list)
     return true;
 }
 
-/* Signatures are stored by month, and a week may span two months. */
+/* Reads the family's signatures of diary weeks. They are stored by month; a week may span two. */
 static bool read_acknowledged(struct diary *d)
 {
     struct facts_walk walk;
@@ -308,8 +307,8 @@ static bool find_pages(struct diary *d, const struct period_list *periods, struc
     return ok;
 }
 
-/* Parents often have the same names as their children, so a wrong id gets an error and not an empty
- * diary. A pupil keeps the marks of an enrolment that was voided. */
+/* An id that is no pupil's gets an error, not an empty diary: it may be a parent of the same name.
+ * A voided enrolment counts, because the pupil keeps its marks. */
 static int check_pupil(struct reading *reading, uint64_t pupil)
 {
     const struct fact_list list = facts_with_history(&reading->source.facts, ROW_PUPIL, pupil, 0);

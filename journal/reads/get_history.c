@@ -52,7 +52,7 @@ static const struct fact *find_voided(struct response *r, const Zhurnal__V1__Eve
     return event->kind_case == KIND(ENTRY_VOIDED) ? find_fact(r, event->entry_voided->ref) : NULL;
 }
 
-/* Finds an event that left no fact, as most printouts. Only its author may read it here. */
+/* Finds an event that left no fact, such as most printouts. Only its author may read it here. */
 static bool find_own(struct response *r, const Zhurnal__V1__EventRef *ref, struct fact *own)
 {
     struct source *source = r->source;
@@ -155,7 +155,7 @@ int reads_get_history(struct reading *reading, const void *request, void *reply)
     const Zhurnal__V1__GetHistoryRequest *asked = request;
     struct response r = {.reading = reading, .source = &reading->source, .reply = reply};
     struct fact own;
-    /* The request may name a version that came after as_of_index, so the rows are read whole. */
+    /* The request may name a version newer than as_of_index, so later facts must be seen too. */
     reading->source.facts.last_index = 0;
     const struct fact *fact = find_fact(&r, asked->ref);
     fact = fact != NULL ? fact : find_voided(&r, asked->ref);

@@ -1,4 +1,4 @@
-/* GetOverallMarks: the proposed overall marks of a page or a class, each with its terms. */
+/* GetOverallMarks: the proposed overall marks of a page or class, and the marks behind each. */
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
@@ -11,7 +11,7 @@ struct response {
     const struct fact *opened; /* The requested page, or NULL if a class is requested. */
     uint64_t class_id;
     uint32_t last_day; /* The last day of the school year. */
-    uint32_t mark_day; /* The validator requires a pupil to be on the page on this day. */
+    uint32_t mark_day; /* The day on which a pupil must be on the page to get the mark. */
     struct subject_list subjects;
 };
 
@@ -31,7 +31,7 @@ static bool add_term(
     return proposals_put_mark(source, from->mark, &term->mark);
 }
 
-/* A reason explains a difference from the mean that the teacher saw, not from a later mean. */
+/* The teacher's reason for departing from the mean is shown only if the mean is still the same. */
 static bool put_recorded(
     struct source *source, const struct fact *fact, Zhurnal__V1__OverallMark *mark)
 {
@@ -73,7 +73,7 @@ static bool add_mark(struct response *r, const struct overall_pupil *way, uint64
     return ok;
 }
 
-/* A group may also have pupils of a lower grade. */
+/* Whether the pupil is on the page or in the class, and in its grade: a group may mix grades. */
 static bool is_there(const struct response *r, uint64_t pupil, uint32_t day)
 {
     struct facts *facts = &r->source->facts;

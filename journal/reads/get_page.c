@@ -13,7 +13,6 @@
 #include <assert.h>
 #include <inttypes.h>
 
-/* The state of a GetPage call while it reads its page. */
 struct response {
     struct reading *reading;
     struct source *source;
@@ -186,7 +185,7 @@ static const struct fact *year_before(struct response *r)
     return found;
 }
 
-/* The reader needs no right to the former pages, because their plans name no pupil. */
+/* Adds last year's topic plans of this subject and grade. They name no pupil, so need no right. */
 static bool read_former_plans(struct response *r)
 {
     const struct fact *year = year_before(r);
@@ -282,13 +281,13 @@ static bool add_not_called(
     return lesson->not_called != NULL;
 }
 
-/* Only pages need this: diaries share cached lessons, and show nothing as late. */
+/* Flags late records that a DeadlineExtended covers. Diaries skip this: they show no lateness. */
 static void note_extensions(
     struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
 {
     const struct fact_list list =
         facts_with_history(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
-    size_t marks = 0; /* The lesson has its marks in the order of the row. */
+    size_t marks = 0; /* lesson->marks is in the same order as the marks in `list`. */
     lesson->extended_later = extensions_cover_fact(r->source, r->id, list, held);
     FOR_EACH_FACT_IN (fact, &r->source->facts, list, ANY_KIND) {
         if (fact->kind == KIND(MARK_SET)) {
@@ -336,7 +335,7 @@ static const struct fact *next_lesson(
     return next;
 }
 
-/* This list has no continuation, so it must fit beside a full portion of lessons. */
+/* Homework given on earlier days has no continuation, so it must fit beside a full answer. */
 enum { EARLIER_HOMEWORK_MAX = 100 };
 
 /* `list` has the facts of the day on which the homework is due. */

@@ -109,8 +109,8 @@ static int put_schools(struct txn *txn, struct checked_table facts, struct get_p
     return status;
 }
 
-/* The views have only committed records. But before the first record of the node's epoch they may
- * end in a tail that a recovery has kept, and nothing in them marks it as uncertain yet. */
+/* No proof is given until the first record of the node's epoch is applied. Before that, the views
+ * may end in records that a recovery has kept, and nothing marks these as uncertain yet. */
 int get_proof_answer(struct txn *txn, struct journal *journal,
     const Zhurnal__V1__GetProofRequest *request, struct get_proof *answer)
 {

@@ -12,7 +12,7 @@
 enum { GET_PROOF_LEAVES_MAX = 1 << 16 };
 
 struct get_proof {
-    /* The caller sets the cluster, and the epoch that the node is in. */
+    /* The checkpoint to be signed. The caller sets its cluster, and the node's current epoch. */
     struct checkpoint checkpoint;
     Zhurnal__V1__GetProofResponse reply; /* It borrows only from the arena. */
     struct arena *arena;
@@ -26,7 +26,7 @@ int get_proof_answer(struct txn *txn, struct journal *journal,
     const Zhurnal__V1__GetProofRequest *request, struct get_proof *answer);
 
 /* Proves that an entry is in the tree of an earlier checkpoint. STATUS_NOT_FOUND: that tree lacks
- * the entry, or is not the beginning of the school's. Otherwise STATUS_OK or the transaction's. */
+ * the entry, or is no prefix of the school's tree. Otherwise STATUS_OK or txn's status. */
 int get_proof_in_checkpoint(struct txn *txn, struct journal *journal,
     const struct checkpoint *earlier, uint64_t school_index, struct merkle_proof *proof);
 

@@ -21,7 +21,7 @@ struct response {
     uint64_t pupil;
     struct day_span enrolment; /* The pupil's days in the class. */
     struct day_span days;      /* The days of the school year. */
-    uint32_t day;              /* Today, clamped to both spans. */
+    uint32_t day;              /* Today, or the nearest day within `enrolment` and `days`. */
     struct period_list periods;
     struct page_list pages;
     struct subject_list subjects;
@@ -201,7 +201,7 @@ static bool add_subject(struct response *r, uint64_t subject)
     return row->name != NULL;
 }
 
-/* Without a period for the whole year, only the closing of the year counts. */
+/* Finds the first signature for the year. If no period covers the year, only YearClosed counts. */
 static void find_first_signing(struct response *r)
 {
     uint64_t whole_year = 0;
@@ -224,7 +224,7 @@ static void find_first_signing(struct response *r)
 
 /* ---- earlier grades ---- */
 
-/* A mark's position identifies its period, so a missing mark is filled in as «н/а». */
+/* A mark's position says its period, so a missing one is filled in as "not assessed" («н/а»). */
 static bool add_grade(
     struct response *r, const struct overall_pupil *way, uint64_t subject, uint8_t grade)
 {

@@ -23,7 +23,8 @@
 /* An answer ends after the row with which it passes ANSWER_SIZE. */
 enum { ANSWER_SIZE = 1 << 20, KINDS_MAX = 12, TOKEN_SIZE = 48 };
 
-/* A fact is stored in several rows. It is quoted from the row that is listed here. */
+/* The parts of the roster, in order: a kind of row, and the events that are quoted from it. A fact
+ * is stored in several rows, but quoted only from this one. */
 static const struct part {
     enum fact_row_kind row;
     uint16_t kinds[KINDS_MAX];
@@ -49,10 +50,10 @@ static const struct part {
     {ROW_PUPIL,
         {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT), KIND(GROUP_JOINED),
             KIND(GROUP_LEFT), KIND(INDIVIDUAL_PLAN_SET)}},
-    /* These two are read only for old marks. */
+    /* The next two kinds of rows are read only if the request has with_old_marks. */
     {ROW_LESSON, {0}},
     {ROW_FINALS, {0}},
-    /* A token has the number of its part, so new parts go at the end. */
+    /* A continuation token has an index into this array, so new items go at the end. */
     {ROW_HALF_YEARS, {KIND(HALF_YEAR_MARKS_SET)}},
 };
 
@@ -70,7 +71,6 @@ struct roster_answer {
 
 /* ---- one year ---- */
 
-/* Whether the row is that of a class, group or page of the year. */
 static bool is_of_year(const struct roster_answer *a, struct fact_list list)
 {
     const struct fact *class = facts_newest_in(&a->source->facts, list, KIND(CLASS_FORMED));
@@ -105,7 +105,7 @@ static bool year_has_row(
     return has;
 }
 
-/* A dismissal belongs to each year, because it ends assignments. */
+/* Whether the fact belongs to the requested year. A dismissal always does: it ends assignments. */
 static bool year_has_fact(
     const struct roster_answer *a, enum fact_row_kind row, const struct fact *fact)
 {
@@ -145,13 +145,13 @@ static bool is_wanted(
     if (fact->kind == KIND(GUARDIAN_LINKED) || fact->kind == KIND(GUARDIAN_UNLINKED)) {
         return is_listed && fact->guardian.pupil == id;
     }
-    if (fact->kind == KIND(HALF_YEAR_MARKS_SET)) { /* This event also has a fact per subject. */
+    if (fact->kind == KIND(HALF_YEAR_MARKS_SET)) { /* Quote only its fact without a subject. */
         return is_listed && fact->course.subject == 0;
     }
     if (fact->kind == KIND(PERSON_REGISTERED) || fact->kind == KIND(PERSON_UPDATED)) {
         const struct fact_row own = {
             .school = a->source->facts.school, .kind = ROW_PERSON, .a = id};
-        return is_listed && /* A merged person's row shows the names of all ids. */
+        return is_listed && /* After a merge, skip the names that came from other ids. */
             (!merges_name(&a->source->facts, id) ||
                 facts_find(&a->source->facts, &own, fact->index, fact->event) != NULL);
     }
@@ -269,7 +269,7 @@ static bool add_id(struct source *source, uint64_t **ids, size_t *count, uint64_
 }
 
 /* A page or class cannot be voided while a fact refers to it, and the roster lists only some such
- * facts. So this adds one of the unlisted facts, which the undo of an import needs to know. */
+ * facts. This adds one unlisted fact, so that undoing an import knows what it cannot void. */
 static bool add_reference(
     struct roster_answer *a, const struct fact_row *row, struct fact_list list)
 {
@@ -286,7 +286,7 @@ static bool add_reference(
     return true;
 }
 
-/* Like add_reference(), for a page without lessons: a planned one may be cancelled or moved. */
+/* Adds a fact, such as a lesson's cancellation, that prevents voiding a page without lessons. */
 static bool add_reference_of_days(struct roster_answer *a, uint64_t page)
 {
     const struct fact *found = NULL;
@@ -316,7 +316,7 @@ static bool add_if_taught(struct roster_answer *a, const struct fact *opened)
     return !a->with_references || add_reference_of_days(a, opened->page.page);
 }
 
-/* The roster also has facts that are no longer in force, with `gone_by`. */
+/* Adds the row's wanted facts. Corrected or voided ones may be among them, with `gone_by` set. */
 static bool add_row(
     struct roster_answer *a, const struct part *part, uint64_t id, struct fact_list list)
 {
@@ -342,7 +342,7 @@ static bool add_row(
     return ok && (opened == NULL || add_if_taught(a, opened));
 }
 
-/* Adds the rows of one part from this id on. If the answer gets full, it sets the token. */
+/* Adds the rows of parts[number] from id `from` on. A full answer gets a continuation token. */
 static bool add_part(struct roster_answer *a, size_t number, uint64_t from)
 {
     struct facts_walk walk;
@@ -354,7 +354,7 @@ static bool add_part(struct roster_answer *a, size_t number, uint64_t from)
         (struct fact_row){.school = a->source->facts.school, .kind = parts[number].row, .a = from};
     bool has_row = from != 0 ? facts_walk_seek(&walk, &row) && facts_walk_read(&walk, &list)
                              : facts_walk_next(&walk, &row, &list);
-    /* A token has only the first id of a row, so the final marks of a pupil stay in one answer. */
+    /* A continuation token has only row.a, so all rows with one `a` must go into one answer. */
     struct arena_mark mark = arena_mark(a->source->arena);
     for (uint64_t last = 0; ok && has_row && (a->size < ANSWER_SIZE || row.a == last);) {
         const size_t size = a->size;
@@ -414,8 +414,8 @@ static uint64_t pupil_of_record(const struct fact *fact)
     }
 }
 
-/* The lessons of many years would fill the arena, so each row is freed after use. An author counts
- * as having acted, even if the event was voided. */
+/* Notes who has records, and who has written any, even a voided one. Each row is freed after use,
+ * because the lessons of many years would fill the arena. */
 static void note_records(struct roster_answer *a, enum fact_row_kind kind)
 {
     struct facts *facts = &a->source->facts;
@@ -423,7 +423,7 @@ static void note_records(struct roster_answer *a, enum fact_row_kind kind)
     struct fact_row row;
     struct fact_list list;
     facts_walk_open(&walk, facts, kind, 0, 0);
-    walk.as_stored = true; /* Merged rows would cache other rows in the arena that is freed here. */
+    walk.as_stored = true; /* Applying merges would cache rows in memory that is freed below. */
     (void)merges_exist(facts);
     const struct arena_mark mark = arena_mark(a->source->arena);
     while (facts_walk_next(&walk, &row, &list)) {

@@ -111,7 +111,7 @@ int reads_get_school(struct reading *reading, const void *request, void *reply)
     static const uint16_t of_school[] = {
         KIND(SCHOOL_REGISTERED), KIND(SCHOOL_RENAMED), KIND(UTC_OFFSET_SET), KIND(POLICY_ADOPTED)};
     static const uint16_t of_years[] = {KIND(SCHOOL_YEAR_OPENED), KIND(YEAR_CLOSED)};
-    /* These stay in the order of the log, because a shift ends the earlier bells of its class. */
+    /* These two kinds stay in log order, because a change of shift ends a class's earlier bells. */
     static const uint16_t of_bells[] = {KIND(BELL_SCHEDULE_SET), KIND(CLASS_SHIFT_SET)};
     struct response r = {.source = &reading->source};
     if (!read_rights_to_school(&reading->access)) {

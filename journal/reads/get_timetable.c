@@ -26,14 +26,13 @@
 
 enum { DAYS_MAX = 62, SCHOOL_DAYS_MAX = 7, CONFLICT_DAYS_MAX = 14 };
 
-/* A page whose lessons are shown. */
 struct planned_page {
     const struct fact *opened;
     const struct fact
-        *shown; /* The page that records the lesson. A substitute may teach another subject. */
+        *shown; /* Where the lesson is recorded: `opened`, or the page of a substitute's subject. */
     struct day_span days;
     const struct fact *substitution; /* If not NULL, only its lessons are shown. */
-    struct whole_school_page listed; /* It has the summary of `shown`. */
+    struct whole_school_page listed; /* The page's item in `school`, with the summary of `shown`. */
     struct plan plan;
     struct schedule schedule;
 };
@@ -44,18 +43,18 @@ struct timetable {
     struct day_span days;
     uint64_t teacher; /* The teacher whose timetable it is, or 0. */
     bool with_gaps;
-    bool is_whole_school;       /* No topics then: they need all lessons of the year. */
+    bool is_whole_school;       /* If set, topics are omitted: they need all lessons of the year. */
     struct planned_works works; /* The works of the page that is being read. */
     struct planned_page **pages;
     size_t n_pages;
     struct bells bells;
-    struct whole_school school; /* It collects the lessons for any kind of timetable. */
+    struct whole_school school; /* Collects the lessons, even if not of the whole school. */
     Zhurnal__V1__GetTimetableResponse *reply;
 };
 
 /* ---- whose pages ---- */
 
-/* substitution may be NULL. */
+/* Adds a page to the timetable. If substitution is not NULL, only its lessons are shown. */
 static bool add_page(struct timetable *t, const struct fact *opened, struct day_span days,
     const struct fact *substitution)
 {
@@ -118,7 +117,6 @@ static bool add_teacher(struct timetable *t, uint64_t teacher)
     return ok;
 }
 
-/* Adds the pages of the school years that the days are in. */
 static bool add_school(struct timetable *t)
 {
     struct facts_walk walk;
@@ -198,7 +196,7 @@ static struct holder choose_holder(struct timetable *t, const struct planned_pag
     for (size_t i = 0; i < holders->n_at; i++) {
         const struct schedule_holder *who = holders->at[i];
         if (chosen.who.substitution != NULL && is_shown(page, chosen.who.substitution)) {
-            /* Clients void the last change to remove `substitute`, so it must be his. */
+            /* End the changes at his substitution: clients void the last one to remove him. */
             lesson->n_changes = chosen.who.n_changes;
             break;
         }
@@ -234,8 +232,8 @@ static void put_limit(
     }
 }
 
-/* A page's name must not reveal another child's name to a family, or to anybody who asks about a
- * pupil or a class, because the access log then names only that pupil or class. */
+/* A pupil's own page is named after him. So it is omitted for a family, and for anybody who asks
+ * about one pupil or class, because the access log then names only that pupil or class. */
 static bool put_page(struct timetable *t, const struct fact *opened, uint32_t day,
     Zhurnal__V1__PageSummary **summary)
 {
@@ -307,7 +305,7 @@ static bool put_resolved(struct timetable *t, const struct schedule_resolved *re
         put_holders(t, &resolved->holders, lesson);
 }
 
-/* Whether the lesson uses up a topic of the plan. One that went to another subject does not. */
+/* Whether the lesson uses up a topic of the plan. It does not if another subject replaces it. */
 static bool takes_topic(const struct planned_page *page, const struct schedule_lesson *lesson,
     const struct schedule_holder *who)
 {
@@ -411,7 +409,7 @@ static void sort_lessons(struct whole_school *school)
     school->n_lessons = count;
 }
 
-/* A lesson that the answer omits still uses up its topic. */
+/* Advances the plan of topics past a lesson that the answer omits. */
 static void pass_topic(struct planned_page *page, const struct schedule_lesson *lesson,
     const struct schedule_holder *who)
 {

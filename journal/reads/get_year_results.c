@@ -251,7 +251,7 @@ static bool has_earlier_debt(const Zhurnal__V1__PupilYear *row)
 
 /* ---- the proposal ---- */
 
-/* Adds the overall marks that GetOverallMarks shows with a page, but that are not recorded. */
+/* Adds the overall marks that the pupil should get on some page, but that are not recorded. */
 static bool add_missing_overall(struct response *r, Zhurnal__V1__PupilYear *row)
 {
     const uint64_t year = r->year.opened->year.year;
@@ -288,7 +288,7 @@ static bool add_missing_overall(struct response *r, Zhurnal__V1__PupilYear *row)
     return ok;
 }
 
-/* A certificate needs all overall marks. A pupil with a decision or a place waits for none. */
+/* Graduation needs all overall marks. They are checked only while the pupil's future is open. */
 static bool propose_graduation(struct response *r, Zhurnal__V1__PupilYear *row)
 {
     const bool waits =
@@ -390,7 +390,7 @@ static bool add_pupil(struct response *r, const struct fact *formed, uint64_t pu
                   &r->source->arena->allocator, encoded.size, encoded.data)
             : NULL;
         ok = SOURCE_ADD(r->source, r->reply, pupils, copy);
-        if (ok) { /* Outside the pupil's arena, so an entry with all names is read once. */
+        if (ok) { /* Use the answer's source, so an entry with all names is read once. */
             copy->name = source_stated_name(r->source, pupil, &copy->name_state);
             ok = copy->name != NULL;
         }

@@ -18,7 +18,7 @@
 
 #define OF(name) ZHURNAL__V1__LIST_ABSENCES_REQUEST__OF_##name
 
-/* No school holidays are longer than this. */
+/* How many days after a report to search for a lesson. No school holidays are longer. */
 enum { WAITING_DAYS_MAX = 120 };
 
 struct listing {
@@ -239,7 +239,7 @@ static bool add_class(struct listing *l, uint64_t class_id, bool with_roll_calls
     return ok;
 }
 
-/* The classes of years that are over have no pupils of today, and their rows are not read. */
+/* Adds the reports of all classes. Past years are skipped: their classes have no pupils today. */
 static bool add_school(struct listing *l)
 {
     struct facts *facts = &l->source->facts;

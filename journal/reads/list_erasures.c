@@ -36,8 +36,8 @@ static bool is_asked(const struct search *s, struct facts *facts, const struct f
             merges_kept(facts, block->block.person) == merges_kept(facts, asked->person));
 }
 
-/* Keeps the newest blocks of the school, lifted ones too: one entry more than an answer takes. All
- * blocks of a district would not fit into the answer's arena. False: no memory. */
+/* Keeps the school's newest blocks of texts, voided ones too, up to one entry more than an answer
+ * takes. All blocks of a district would not fit into the answer's arena. False: no memory. */
 static bool search_school(struct search *s, uint64_t school)
 {
     const struct source *all = &s->reading->source;
@@ -118,7 +118,7 @@ static bool add_erasure(const struct found *found, Zhurnal__V1__ListErasuresResp
     erasure->school = source->facts.school;
     erasure->number = block->block.number;
     erasure->block = event->texts_blocked;
-    erasure->block->person = block->block.person; /* A later merge does not widen the block. */
+    erasure->block->person = block->block.person; /* The id as recorded, without later merges. */
     erasure->blocked = recording_of(source, block);
     erasure->person_name = recording_name(source, block->block.person);
     const uint32_t level = journal_progress(source->reader->views, source->reader->journal).level;

@@ -85,7 +85,7 @@ int reads_list_files(struct reading *reading, const void *request, void *reply)
     out->family_bytes = use.family_bytes;
     out->family_count = (uint32_t)use.family_count;
     out->full_for_families = file_quota_is_full(&source->facts, out->quota_bytes);
-    /* The walk visits every photo that the school has ever had, and the sums do not need it. */
+    /* Walk only if staff files are to be listed: the walk visits every photo ever uploaded. */
     if (asked->skip < use.count - use.family_count) {
         (void)file_rows_each(
             &source->facts, &(struct stored_file){.school = asked->school}, collect, &listing);

@@ -191,7 +191,6 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
 
 /* ---- the call ---- */
 
-/* Sorts messages with the newest first. */
 static int by_time(const void *left, const void *right)
 {
     const struct fact *a = *(const struct fact *const *)left;

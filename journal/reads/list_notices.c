@@ -46,12 +46,12 @@ struct response {
     const Zhurnal__V1__ListNoticesRequest *asked;
     Zhurnal__V1__ListNoticesResponse *reply;
     uint64_t index;            /* The entry that is being read. */
-    size_t first;              /* The position of its first notification in the reply. */
-    size_t left_out;           /* The number of its notifications that did not fit. */
+    size_t first;              /* The position of that entry's first notification in the reply. */
+    size_t left_out;           /* How many notifications of that entry did not fit. */
     Zhurnal__V1__Notice draft; /* What all notifications of a fact have in common. */
     uint64_t page;             /* The page of that fact, or 0. */
     uint64_t origin_index;     /* Where the fact was first recorded, before any correction. */
-    bool knows_start;          /* The draft says when its pupil comes to school. */
+    bool knows_start;          /* put_start() has filled in when the pupil comes to school. */
     struct fact absence; /* The absence that the fact records or changes to "late", or zeros. */
     bool is_reported;    /* Somebody of the family has told the school of that absence. */
     bool is_news;        /* False: the fact is an absence that only an SMS may report. */
@@ -160,7 +160,7 @@ static void put_work_of_mark(struct response *r, const struct fact *mark)
     }
 }
 
-/* A moved work keeps the day of its first announcement, so `day` is taken from this entry. */
+/* `day` is taken from this entry's time: a moved work's own day is its first announcement's. */
 static bool put_plan(struct response *r, const struct fact *fact)
 {
     const Zhurnal__V1__Event *event = source_event(r->source, fact);
@@ -223,8 +223,8 @@ static uint32_t last_day_of(const struct fact *fact)
         : civil_day_add(fact->day, DAYS_IN_WEEK);
 }
 
-/* Whether the day begins before the lesson that the draft is about. The slots do not always say
- * that, because an hour may have its own times. */
+/* Whether the pupil's day begins before the lesson that the notification is about. Times are
+ * compared if known, because a lesson may have its own times, out of the order of slots. */
 static bool comes_earlier(const struct response *r, const Zhurnal__V1__GetDiaryResponse *diary,
     const Zhurnal__V1__PupilDay *day)
 {
@@ -239,8 +239,8 @@ static bool comes_earlier(const struct response *r, const Zhurnal__V1__GetDiaryR
     return day->begin_slot < r->draft.slot;
 }
 
-/* Sets when the draft's pupil comes to school on its day. A whole school's lessons may be cancelled
- * at once, so the pupil's hours are read in a separate arena. */
+/* Sets when the notification's pupil comes to school that day. His lessons are read in a separate
+ * arena, because one entry may cancel the lessons of a whole school. */
 static bool put_start(struct response *r)
 {
     Zhurnal__V1__Notice *draft = &r->draft;
@@ -255,7 +255,7 @@ static bool put_start(struct response *r)
             &(struct diary_lines){0}, &diary);
     const Zhurnal__V1__PupilDay *day = ok && diary.n_days > 0 ? diary.days[0] : NULL;
     const bool has_lesson = day != NULL && day->begin_slot != 0;
-    /* Front ends present this as the time to come to school. */
+    /* Front ends present these fields as the time to come to school. */
     draft->changes_start = !has_lesson || (day->come_slot != 0 && !comes_earlier(r, &diary, day));
     draft->first_slot = draft->changes_start && has_lesson ? day->begin_slot : 0;
     draft->first_minute = draft->changes_start && has_lesson ? day->begin_minute : 0;
@@ -328,8 +328,8 @@ static Zhurnal__V1__Notice *find_notification(
     return NULL;
 }
 
-/* Whether the subscriber was notified of the fact's first version, in an entry before this
- * message's. If a fact is corrected within a digest's day, the digest has only the last value. */
+/* Whether the subscriber was told of the fact's first version in an earlier notification. If a fact
+ * is corrected before its daily digest is sent, the digest has only the last value. */
 static bool knows_origin(const struct response *r, const struct fact *subscription)
 {
     const Zhurnal__V1__DigestProgress *digest = r->asked->digest;
@@ -370,7 +370,7 @@ static bool is_wanted(const struct response *r, const struct fact *subscription)
     const bool is_at_once = (subscription->subscription.topics >> r->draft.topic & 1) != 0;
     const bool is_in_digest = (subscription->subscription.digest_topics >> r->draft.topic & 1) != 0;
     const Zhurnal__V1__NoticeRef *only = r->asked->only;
-    if (only != NULL) { /* It is claimed, so a new hour of the digest must not drop it. */
+    if (only != NULL) { /* A sender has taken it on, so a changed digest hour must not drop it. */
         return subscribers_is_named_by(subscription, only) && (is_at_once || is_in_digest);
     }
     if (r->draft.taken_back && !knows_origin(r, subscription)) {
@@ -394,10 +394,12 @@ static bool knows_absence(const struct response *r, uint64_t person)
         (person == pupil || excuses_is_reported(r->source, pupil, r->absence.day, person));
 }
 
-/* Parts are split by person, so a subscription that changes meanwhile shifts no other one. */
+/* Whether the answer takes this person's notification. A large entry is split into parts by person,
+ * so a subscription that changes meanwhile moves nobody else to another part. */
 static bool has_room(struct response *r, uint64_t person)
 {
-    const uint64_t SPREAD = UINT64_C(0x9E3779B97F4A7C15); /* For hashing: ids may go in steps. */
+    /* A factor for hashing, because ids may be evenly spaced. */
+    const uint64_t SPREAD = UINT64_C(0x9E3779B97F4A7C15);
     if (r->asked->parts != 0) {
         return (person * SPREAD >> 32) % r->asked->parts + 1 == r->asked->part;
     }
@@ -436,7 +438,7 @@ static bool add_notification(void *arg, const struct fact *subscription)
         is_of_day && (int)notification->absence == r->absence.attendance.code
         ? source_subject_name(r->source, subject_of(r, page))
         : notification->subject_name;
-    /* Of the facts voided with a lesson, a pupil's mark is reported instead of the others. */
+    /* A voided lesson voids several facts. Only one is reported, and a mark is preferred. */
     Zhurnal__V1__Notice *other = find_notification(r, notification->ref);
     if (other != NULL && other->topic > notification->topic) {
         *other = *notification;
@@ -587,7 +589,7 @@ static bool is_past(const struct response *r, const struct fact *fact)
         (last_day != 0 && (last_day < today || (last_day == today && is_afternoon)));
 }
 
-/* Whether the notifications of changed days report this cancellation or move. */
+/* Whether this cancelled or moved lesson is left to day_notifications.h to report. */
 static bool is_left_to_days(const struct response *r, const struct fact *fact)
 {
     const struct fact *claim = notifications_days(&r->source->facts);
@@ -598,7 +600,7 @@ static bool is_left_to_days(const struct response *r, const struct fact *fact)
 }
 
 /* Returns false if there is nothing to report. A fact that was corrected since is reported with its
- * correction. Imports from the former journal are not news to families. */
+ * correction. Facts imported from the school's former journal are not reported. */
 static bool find_news(struct response *r, const struct fact *fact)
 {
     const Zhurnal__V1__NoticeTopic topic = topic_of(fact);
@@ -670,7 +672,8 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     return ok;
 }
 
-/* The first DaysProgress begins at 0, and has no notifications: to a source, 0 means now. */
+/* from_index 0 is refused, because a source reads index 0 as "now". Only the first DaysProgress
+ * begins at 0, and it has no notifications. */
 static int read_days(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply)
 {
@@ -719,7 +722,7 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
         r.first = out->n_notices;
         ok = recorded_each(source, r.index, add_fact, &r);
     }
-    if (r.left_out > 0) { /* Parts are uneven, so they aim at half of the maximum size. */
+    if (r.left_out > 0) { /* Parts differ in size, so aim at half of the maximum for each. */
         out->parts = (uint32_t)(2 * r.left_out / NOTIFICATIONS_OF_ENTRY_MAX + 3);
     }
     return ok ? STATUS_OK : reading_no_memory(reading);

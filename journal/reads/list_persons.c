@@ -221,7 +221,6 @@ static bool quote_class_teacher(struct reading *reading, uint64_t pupil, struct 
     return ok;
 }
 
-/* Quotes the marks from other schools. */
 static bool quote_brought(struct source *source, uint64_t pupil, struct quote_list *facts)
 {
     static const uint16_t kind = KIND(MARKS_BROUGHT);
@@ -270,7 +269,6 @@ static bool quote_left_groups(
     return ok;
 }
 
-/* Quotes those of the person's own facts that the actor may read. */
 static bool quote_person(struct reading *reading, uint64_t person, struct quote_list *facts)
 {
     static const uint16_t kinds[] = {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT),

@@ -53,14 +53,14 @@ static int find_school(struct reading *reading, uint64_t pupil, uint64_t *school
         }
         *school = id;
     }
-    /* If the district has only one school, a reader's times are shown in its zone. */
+    /* Without a pupil, take the only school if there is just one, for its time zone. */
     *school = pupil == 0 && all.n_schools == 1 ? all.schools[0]->school : *school;
     return status;
 }
 
 /* ---- the objects that cover a pupil ---- */
 
-/* since: the object covers the pupil from this fact on, while it is in force. NULL: always. */
+/* Adds an access log object that covers the pupil while `since` is in force (NULL: always). */
 static Zhurnal__Peer__V1__ScannedObject *add_object(struct source *source, scan_filter *filter,
     enum read_object_kind kind, uint64_t id, const struct fact *since)
 {
@@ -89,8 +89,9 @@ static bool add_pages(
     return ok;
 }
 
-/* A page still shows a pupil who has left its class, so only a void ends his enrolment here. A line
- * about the whole school covers its hour, so it counts from the hour of the registration. */
+/* Adds the access log's objects that cover the pupil. His pages still show him after he leaves, so
+ * only a void ends that. A read of the whole school is logged per hour, so it counts from the hour
+ * of his registration. */
 static bool add_id(struct source *source, scan_filter *filter, uint64_t id)
 {
     const struct fact_list person = stored(source, ROW_PERSON, id);

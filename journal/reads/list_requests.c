@@ -139,7 +139,7 @@ static bool add_block(struct response *r, const struct fact *block)
     return ok;
 }
 
-/* A block is newer than the request that it names, so older blocks are skipped. */
+/* A block of texts is newer than its request, so those before the oldest request are skipped. */
 static bool add_blocks(struct response *r)
 {
     if (r->out->n_requests == 0) {

@@ -56,7 +56,7 @@ int reads_list_schools(struct reading *reading, const void *request, void *reply
     const struct journal_reader *reader = reading->source.reader;
     bool has_memory = true;
     (void)request;
-    /* A portal asks this first, and its schools must not wait for the check of all others. */
+    /* A portal asks this first, so do not wait for the damage scan of all schools' data. */
     const char *begun = checked_glance_begin(reader->views);
     for (uint64_t id = 0; has_memory && journal_next_school(reader->views, reader->journal, &id);) {
         has_memory = !is_listed_for(reader->caller, id) || add_school(&reading->source, id, reply);

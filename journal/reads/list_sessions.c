@@ -89,7 +89,7 @@ static bool add_disowning(struct session_listing *l, const struct fact *fact)
     return said->person_name != NULL;
 }
 
-/* Adds the disownings. Returns the time of l->person's oldest listed one, or 0. */
+/* Adds the EntriesDisowned events. Returns the time of l->person's oldest listed one, or 0. */
 static int64_t add_disownings(struct session_listing *l, bool of_all)
 {
     int64_t oldest_ms = 0;
@@ -181,7 +181,7 @@ static void note_sign_in(struct session_listing *l, const struct fact *fact)
     }
     const Zhurnal__V1__SessionBegun *begun = event->session_begun;
     if (summary->began_at_ms == 0) {
-        /* A session with entries is finished, even if an outage lost its SessionConfirmed. */
+        /* A session with entries has finished signing in, even if its SessionConfirmed was lost. */
         summary->unfinished = begun->draws_code && summary->entries == 0;
         summary->began_at_ms = fact->recorded_at_ms;
         summary->device = begun->device;
@@ -275,13 +275,13 @@ int reads_list_sessions(struct reading *reading, const void *request, void *repl
         .person = asked->person != 0 ? asked->person : access->person,
         .since_ms = reading->source.reader->now_ms - LISTED_MS,
         .has_memory = true};
-    /* Each staff role gives the first right below, but a technician has only the second. */
+    /* Only staff may ask. A technician lacks READ_RIGHTS_STAFF, but may read work messages. */
     if (!read_rights_to_anything(access, READ_RIGHTS_STAFF) &&
         !read_rights_to_work_letters(access)) {
         return reading_refuse(reading);
     }
     const int64_t disowned_ms = add_disownings(&l, is_head);
-    /* The head may see a colleague's sessions only after she has disowned something. */
+    /* The head may see a colleague's sessions only after an EntriesDisowned for that colleague. */
     if (l.person != access->person && !access->reads_all && (!is_head || disowned_ms == 0)) {
         return reading_refuse(reading);
     }

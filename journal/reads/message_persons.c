@@ -17,8 +17,8 @@ static bool is_child(const struct read_rights *access, const Zhurnal__V1__Grant 
 }
 
 /* Finds the children whom a conversation is about, if the actor may know them. If it names none,
- * they are those closest to the teacher. A closed conversation is about those of the closed
- * links. */
+ * these are the guardian's children who are most closely connected with the teacher. For a closed
+ * conversation, only children whose guardian link is closed are considered. */
 static size_t find_children(
     struct reading *reading, const struct conversation *c, enum pupil_tie loosest, uint64_t *pupils)
 {
@@ -94,7 +94,7 @@ struct making {
     Zhurnal__V1__Message *message;
     /* The two sides of a conversation between school and family. 0: there is no such person. */
     uint64_t teacher, guardian, pupil;
-    struct pupil_ids counted; /* Two pupils whom the message names may have been merged. */
+    struct pupil_ids counted; /* Pupils already counted: two named ids may be one merged pupil. */
     size_t counted_room;
 };
 
@@ -277,7 +277,7 @@ bool message_persons_put(
         .reading = reading, .source = &reading->source, .sent = fact, .message = message};
     const uint32_t role = fact->message.author_role;
     note_side(&m, fact->author, role);
-    /* A teacher who reads as a parent gets nothing about the other families. */
+    /* An author who reads only as a parent gets no receipts of the other families. */
     if (fact->author == reading->access.person && (ways & WAY_IN_PERSON) != 0) {
         message->receipts = source_new(m.source, &zhurnal__v1__receipts__descriptor);
         if (message->receipts == NULL || !put_group_name(&m)) {

@@ -9,8 +9,8 @@
  * these are the actor's own children. For a pupil's message, it is the author. */
 bool message_persons_put_pupils(struct reading *reading, const struct fact *fact,
     const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message);
-/* Fills `others`, `about`, `receipts` and `group_name`, after all other fields. The actor reads the
- * message by this fact, and in these ways (facts/messages.h). */
+/* Fills `others`, `about`, `receipts` and `group_name`, after all other fields. `fact` gives the
+ * actor the message, and `ways` has the bits of enum message_way (facts/messages.h). */
 bool message_persons_put(
     struct reading *reading, const struct fact *fact, unsigned ways, Zhurnal__V1__Message *message);
 

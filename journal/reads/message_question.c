@@ -55,7 +55,7 @@ bool message_question_is_open(struct reading *reading, const struct fact *fact)
     return false;
 }
 
-/* See AskedPupil.changed_at_ms. */
+/* Returns when somebody else last changed the answer after this guardian's own, or 0. */
 static int64_t changed_at_ms(const struct question *q, uint64_t guardian, uint64_t pupil)
 {
     const struct fact *answer = questions_last_answer(q, pupil, q->answers.count);
@@ -90,7 +90,7 @@ bool message_question_is_changed(struct reading *reading, const struct fact *fac
 
 /* ---- one pupil ---- */
 
-/* See MadeChoice.restricted_since_day. */
+/* Returns since when the answer's author is restricted. 0: he is not, or the actor may not know. */
 static uint32_t restricted_since_day(const struct read_rights *access, const struct fact *answer)
 {
     const struct guardian_link link =
@@ -117,7 +117,7 @@ static bool add_made(struct making *m, const struct fact *answer, Zhurnal__V1__A
     return made->author_name != NULL;
 }
 
-/* If one parent answers twice, the author still sees that the other one disagrees. */
+/* Adds the last answer, and the last one by another person, so that a disagreement is seen. */
 static bool add_answers(struct making *m, Zhurnal__V1__AskedPupil *pupil)
 {
     const struct question *q = &m->question;

@@ -11,8 +11,8 @@ bool message_question_is_open(struct reading *reading, const struct fact *fact);
 /* Whether somebody else has recently changed the answer for a child of the actor. */
 bool message_question_is_changed(struct reading *reading, const struct fact *fact);
 
-/* Fills `question`. Call it after `receipts` is filled: if that is set, the actor reads as the
- * author. Returns false if there is no memory. */
+/* Fills message->question. Call it after message->receipts is filled, because that tells it whether
+ * the actor reads as the author. Returns false if there is no memory. */
 bool message_question_put(struct reading *reading, const struct fact *fact,
     const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message);
 

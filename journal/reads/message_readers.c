@@ -69,7 +69,7 @@ struct search {
     const struct fact *sent;
     Zhurnal__V1__Message *message;
     bool shows_who_has_read;
-    /* How many of this message's conversations the actor is in, and the last one's data. */
+    /* How many of the message's conversations the actor is in. The next two describe the last. */
     size_t count;
     uint64_t guardian;
     bool is_closed;

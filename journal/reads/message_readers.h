@@ -6,8 +6,8 @@
 #include "journal/facts/guardians.h"
 #include "journal/model/reading.h"
 
-/* Fills `readers`, `closed` and `closed_links`, after `announcement` and `looks_on`. The actor
- * knows of the message by this fact. */
+/* Fills the message's `readers`, `closed` and `closed_links`. Its `announcement` and `looks_on`
+ * must be set already. `fact` is the fact through which the actor gets the message. */
 bool message_readers_put(
     struct reading *reading, const struct fact *fact, Zhurnal__V1__Message *message);
 

@@ -32,13 +32,13 @@ struct child {
     struct source *source;
     uint64_t pupil;
     bool wants_changes, wants_lost_works;
-    bool with_days; /* The field of ListNoticesRequest with this name. */
+    bool with_days; /* The caller reports changed days, so outlooks name days off too. */
     Zhurnal__V1__GetDiaryResponse diary;
     struct planned_works works;
     Zhurnal__V1__OutlookDay *day; /* The day that is being filled. */
 };
 
-/* The lines that GetDiary takes from its cache are encoded, so this reads the lines itself. */
+/* Reads the diary's lines without the cache, because cached lines are already encoded. */
 static bool read_diary(struct child *c, struct day_span days, bool with_next_day)
 {
     struct page_list pages = {0};
@@ -154,7 +154,7 @@ static bool add_hour(struct child *c, const Hour *hour)
         return true;
     }
     bool ok = add_change(c, hour) && add_works(c, hour);
-    bool has_work = ok && c->day->n_lines > first; /* The first task is in the work's line. */
+    bool has_work = ok && c->day->n_lines > first; /* The first task then shares the work's line. */
     for (size_t i = 0; ok && i < hour->n_carried + (lesson != NULL ? lesson->n_due : 0); i++) {
         const Zhurnal__V1__PageHomework *homework = lesson == NULL || i < hour->n_carried
             ? hour->carried[i]
@@ -168,7 +168,7 @@ static bool add_hour(struct child *c, const Hour *hour)
         }
     }
     line.homework_awaited = c->day->n_lines == first && is_awaited(c, hour);
-    for (size_t i = 0; ok && i < first; i++) { /* A double lesson shows "awaited" only once. */
+    for (size_t i = 0; ok && i < first; i++) { /* Say "homework awaited" once per subject. */
         line.homework_awaited = line.homework_awaited &&
             (c->day->lines[i]->cancelled ||
                 strcmp(c->day->lines[i]->subject_name, line.subject_name) != 0);
@@ -187,7 +187,6 @@ static const Zhurnal__V1__PupilDay *find_day(const struct child *c, uint32_t day
     return NULL;
 }
 
-/* Makes c->day from the diary and the works. */
 static bool read_day(struct child *c, uint32_t day)
 {
     const Zhurnal__V1__PupilDay *planned = find_day(c, day);
@@ -217,7 +216,7 @@ static bool is_day_off(const struct child *c, uint32_t day)
     return find_day(c, day) != NULL && find_day(c, day)->is_day_off;
 }
 
-/* Several days off are named once, on the day before the first. c->diary has the day `after`. */
+/* Adds the days after `after`, the day in c->diary. Of several days off the first is named. */
 static bool add_days(struct child *c, uint32_t after, Zhurnal__V1__Outlook *outlook)
 {
     const uint32_t school_day = c->diary.next_school_day;
@@ -306,7 +305,7 @@ static bool fill(
 
 struct response {
     struct source *source;
-    struct source *diaries; /* Reads the diaries as of the index of the outlooks. */
+    struct source *diaries; /* Reads the diaries as of the index that the digest describes. */
     bool with_days;
     Zhurnal__V1__ListNoticesResponse *reply;
     Zhurnal__V1__Notice draft;
@@ -356,7 +355,8 @@ bool outlooks_come_in_time(const struct fact *subscription, int64_t school_ms, u
         civil_day_number(day) * MS_IN_DAY + (int64_t)OUTLOOKS_SCHOOL_HOUR * MS_IN_HOUR;
 }
 
-/* The day after which an outlook begins. A digest that is delayed keeps its day until noon. */
+/* Returns the day after which a daily digest begins to list lessons and homework. A digest that is
+ * delayed keeps its day until noon. */
 static uint32_t day_told(uint32_t hour, int64_t school_ms)
 {
     const int64_t hour_ms = (int64_t)hour * MS_IN_HOUR;
@@ -382,7 +382,8 @@ bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest 
     bool ok = true;
     ref.index = asked->digest->through_index;
     ref.event = UINT16_MAX;
-    /* A change that no DaysProgress has claimed may be undone, and nobody would be notified. */
+    /* Read the diaries only as far as families are notified. A newer change might be undone before
+     * that, and nobody would then be told. */
     source_init(&diaries, source->reader, source->facts.school,
         days_index > ref.index ? days_index : ref.index, source->arena);
     r.today = civil_day_of_number(reply->school_time_ms / MS_IN_DAY);

@@ -7,11 +7,11 @@
 
 /* From noon on, a digest treats the lessons of its day as over. */
 enum { OUTLOOKS_NOON_MS = 12 * 3600 * 1000 };
-/* From this hour on, a digest comes too late to prepare a child for its own day. */
+/* From this hour on, a daily digest comes too late to prepare a child for the same day. */
 enum { OUTLOOKS_SCHOOL_HOUR = 8 };
 
-/* Answers a request that has outlooks_from_person. The reply has its times already. False: no
- * memory. */
+/* Adds each child's outlook, for a request that has outlooks_from_person. The reply's times must be
+ * set already. False: no memory. */
 bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply);
 /* Whether a digest after this moment will tell the subscriber of that day's lessons before they

@@ -16,7 +16,7 @@ enum { AT_ONCE = 0, HOURS = 24, ENTRIES_MAX = 1000 };
 static const int64_t OVERDUE_MS = OVERDUE_HOURS * (int64_t)MS_IN_HOUR;
 static const int64_t NEVER = INT64_MAX;
 
-/* What front ends claim together: the digests of one hour, or all immediate notifications. */
+/* Notifications that are sent together: the digests of one hour, or all immediate ones. */
 struct delivery {
     uint64_t taken_index;
     int64_t taken_ms;
@@ -81,8 +81,8 @@ static int64_t digest_due_ms(
     return at_ms + subscribers_next_digest_ms(school_ms, hour) - school_ms;
 }
 
-/* A front end claims a digest even if its news is stale, so a digest is requested as of its own
- * time. Other notifications count only while even an older front end would claim them. */
+/* Whether the entry has anything to send. A late digest is still sent, so it is checked as of its
+ * due time. Other notifications count only while even an older front end would send them. */
 static bool has_news(const struct source *source, const struct delivery *delivery, uint32_t hour,
     uint64_t index, int64_t due_ms)
 {
@@ -108,7 +108,7 @@ static bool has_news(const struct source *source, const struct delivery *deliver
     }
     arena_init(&arena, READING_ARENA_LIMIT);
     reading_begin(&reading, &reader, &request.base, &arena, NULL);
-    /* An entry that fails here stops the front ends too. */
+    /* A failure counts as overdue, because the same entry stops the front ends too. */
     const bool has_failed = reads_list_notices(&reading, &request, &reply) != STATUS_OK;
     arena_reset(&arena);
     return has_failed || reply.n_notices > 0;

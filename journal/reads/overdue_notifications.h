@@ -9,8 +9,8 @@
 
 enum { OVERDUE_HOURS = 24 };
 
-/* Returns when the school's first overdue notification was due, or 0. No entry up to *settled_index
- * has one pending. Begin with 0 and keep it: one call reads only some entries. */
+/* Returns when the school's first overdue notification was due, or 0. A call reads only some
+ * entries, and advances *settled_index, up to which none is pending. Start it at 0, and keep it. */
 int64_t overdue_notifications_find(struct source *source, uint64_t *settled_index);
 
 #endif

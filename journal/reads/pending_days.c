@@ -16,7 +16,7 @@ enum { ENTRIES_MAX = 500, ARENA_MAX = 16 << 20 }; /* The limits of one answer. *
 
 /* ---- entries that may change a day ---- */
 
-/* A recorded_cb. A new kind of event may change a day, unless the event table says otherwise. */
+/* A recorded_cb: whether the fact may change a pupil's day. By default a new kind of event may. */
 static bool note_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     const struct event_row *row = event_table_find(fact->kind);
@@ -87,8 +87,8 @@ static bool is_closed(const Zhurnal__V1__PupilDay *day)
     return day->is_day_off || day->state == DAY_STATE(DISTANT);
 }
 
-/* The day after the 14 notified days is hashed too. If its change were still unclaimed at midnight,
- * it would be reported a second time. */
+/* The day after the 14 notified days is hashed too. Otherwise its change would wait until midnight
+ * brings that day into the 14, and would then be reported a second time. */
 static bool hash_pupil(
     struct day_differences *all, uint64_t pupil, Zhurnal__V1__PendingDays *pending)
 {

@@ -1,4 +1,5 @@
-/* What a front end asks before it claims changed days: ListNotices with asks_pending_days.
+/* ListNotices with asks_pending_days: whether pupils' coming days have changed. A front end asks
+ * this before it takes on sending the notifications of those changes.
  *
  * Threads: the source's. Functions that return bool return false where there is no memory. */
 #ifndef JOURNAL_READS_PENDING_DAYS_H
@@ -6,7 +7,7 @@
 
 #include "journal/model/reading.h"
 
-/* The caller has checked the request's changed_days, unless that is NULL. */
+/* Fills reply->pending_days. The caller has checked changed_days, unless that is NULL. */
 bool pending_days_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply);
 

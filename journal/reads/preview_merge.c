@@ -68,7 +68,8 @@ static Zhurnal__V1__DiaryAccess *access_of(struct source *source, uint64_t reade
     return access->reader_name != NULL && access->pupil_name != NULL ? access : NULL;
 }
 
-/* The dropped id gains nothing, because nobody signs in with it any more. */
+/* Notes whether the merge gives or takes access to a diary. The merged-away id gains none, because
+ * nobody signs in with it any more. */
 static bool compare_access(struct preview *p, uint64_t reader, uint64_t pupil)
 {
     Zhurnal__V1__PreviewMergeResponse *reply = p->reply;

@@ -44,7 +44,7 @@ static void count_at_school(Day *day, const Zhurnal__V1__DayLesson *lesson, bool
         day->come_slot = lesson->slot;
         day->come_minute = lesson->from_minute;
     }
-    /* A club may end before the after-school group does. */
+    /* The last lesson need not end last: a club may end before the after-school group. */
     if (lesson->to_minute == 0 || lesson->to_minute > day->leave_minute) {
         day->leave_slot = lesson->slot;
         day->leave_minute = lesson->to_minute;

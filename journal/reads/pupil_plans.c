@@ -21,7 +21,7 @@ bool pupil_plans_open(
 {
     *plans = (struct pupil_plans){0};
     source_init(&plans->source, now->reader, now->facts.school, index, now->arena);
-    /* The entry that raises the level still has the old one. An upgrade must change no day. */
+    /* Use the current feature level at any index, so that raising the level changes no day. */
     plans->source.level = journal_progress(now->reader->views, now->reader->journal).level;
     for (int i = 0; i < PUPIL_PLANS_DAYS; i++) {
         plans->dates[i] = civil_day_add(first_day, i);

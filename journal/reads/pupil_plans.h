@@ -9,10 +9,10 @@
 #include "journal/model/pages.h"
 #include "journal/reads/pupil_day.h"
 
-/* One day more than notifications cover: pending_days.c says why. */
+/* One day more than notifications cover, so that no change is reported twice (pending_days.c). */
 enum { PUPIL_PLANS_DAYS = DAY_NOTIFICATIONS_DAYS + 1 };
 
-/* The struct must not be moved in memory. */
+/* The plans of all pupils at one log index. The struct must not be moved in memory. */
 struct pupil_plans {
     struct source source;
     /* The remaining fields are private. */
@@ -32,7 +32,7 @@ struct pupil_plan {
     } days[PUPIL_PLANS_DAYS];
 };
 
-/* `now` gives the reader, the school and the arena. The index is not 0. */
+/* Opens the plans as of `index`, which is not 0. `now` gives the reader, school and arena. */
 bool pupil_plans_open(
     struct pupil_plans *plans, const struct source *now, uint64_t index, uint32_t first_day);
 struct day_span pupil_plans_days(const struct pupil_plans *plans);

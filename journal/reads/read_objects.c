@@ -44,7 +44,8 @@ static void add_ids(
     }
 }
 
-/* A report ignores arguments that it does not declare. node/access_log/note.c handles those. */
+/* Adds the classes and persons in a report's arguments. A report ignores arguments that it does not
+ * declare, and node/access_log/note.c handles those. */
 static void add_arguments(struct read_objects *objects, const Zhurnal__V1__RunReportRequest *report)
 {
     for (size_t i = 0; i < report->n_arguments; i++) {
@@ -69,7 +70,7 @@ static void add_fields(struct read_objects *objects, const ProtobufCMessage *req
     object_list_add_id(objects, READ_OBJECT_PERSON, values_named(request, "person"));
     object_list_add_id(objects, READ_OBJECT_PERSON, values_named(request, "dropped"));
     object_list_add_id(objects, READ_OBJECT_PAGE, values_named(request, "page"));
-    /* The pages and the timetable of a class name none of its pupils. */
+    /* Skip the class for calls that name none of its pupils, such as its pages or timetable. */
     if (unnamed_of(request) == READ_OBJECT_SCHOOL) {
         object_list_add_id(objects, READ_OBJECT_CLASS, values_named(request, "class_id"));
     }
@@ -115,8 +116,8 @@ static uint64_t asker_of(struct source *source, const ProtobufCMessage *message)
 typedef void (*answer_cb)(
     struct source *source, const void *request, const void *reply, struct read_objects *objects);
 
-/* Adds the objects that the request names, and each pupil of the answer. A pupil, a page or a class
- * in the request is enough. A person is not, because a guardian's data also lists his children. */
+/* Adds the objects that the request names. If it names no pupil, page or class, or names a person,
+ * the answer's pupils are added too, because a guardian's data also lists his children. */
 static void of_pupils(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
@@ -136,7 +137,7 @@ static void of_persons(
     if (is_staff || answer->n_persons == 0) {
         return;
     }
-    /* A family that asks for a class gets only its own children. */
+    /* A short answer is not logged as the class: a family gets only its own children. */
     const bool is_class = asked->class_id != 0 && answer->n_persons > FAMILY_MAX;
     const uint64_t asker = asker_of(source, request);
     object_list_add_id(objects, READ_OBJECT_CLASS, is_class ? asked->class_id : 0);
@@ -164,8 +165,8 @@ static void add_own_pages(struct source *source, struct read_objects *objects)
     facts_walk_close(&walk);
 }
 
-/* The answer is only text. It names a guardian's children, and quotes what a member of the staff
- * has written about a pupil's own page, even if his assignment was voided later. */
+/* An export is only text, so its persons are found from the facts. It names a guardian's children,
+ * and quotes a staff member's texts on pupils' own pages, even if his assignment was voided. */
 static void of_export(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
@@ -271,7 +272,7 @@ struct adding {
     struct read_objects *objects;
 };
 
-/* A recorded_cb. What all families of a class read, such as a topic, is no pupil's data. */
+/* A recorded_cb. What all families of a class may read, such as a topic, is not logged. */
 static bool add_objects_of_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     const struct adding *a = arg;
@@ -365,7 +366,8 @@ static void note_homework(struct file_owner *owner, const struct fact *homework)
     owner->pupil = pupil;
 }
 
-/* Two families may have uploaded the same file. Neither must learn that the other opens it. */
+/* Logs only owners whose file the actor may read: two families may upload the same file, and
+ * neither must learn that the other opens it. */
 static bool find_owner(void *arg, struct fact_list row, const struct fact *fact)
 {
     struct file_owner *owner = arg;
@@ -408,7 +410,7 @@ struct call_row {
     answer_cb add_answer;
 };
 
-/* A call without a row counts as a read of the whole school. */
+/* Looks the call up in calls.def. An unlisted call counts as a read of the whole school. */
 static struct call_row row_of(const ProtobufCMessage *request)
 {
     static const struct call_row rows[] = {
@@ -445,7 +447,8 @@ static uint64_t version_of(struct source *source, const struct read_object *obje
     return facts_stored(&source->facts, &row).count;
 }
 
-/* A line without a role shows the reader's first role, which a limited certificate may lack. */
+/* Gives each object a role that the limited certificate allows. Otherwise the access log would show
+ * the reader's first role, which the certificate may lack. */
 static void add_roles_of_key(const struct journal_reader *reader, const ProtobufCMessage *request,
     struct read_objects *objects, struct arena *arena)
 {
@@ -477,7 +480,7 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
     const ProtobufCMessage *request, const ProtobufCMessage *reply, struct arena *arena)
 {
     if (request->descriptor == REQUEST(get_diary) && reader->caller_roles == 0) {
-        return NULL; /* Most reads are diaries, so they return early. */
+        return NULL; /* A shortcut for the most frequent read: its request names the pupil. */
     }
     struct read_objects *objects = arena_alloc(arena, sizeof *objects);
     answer_cb add_answer = row_of(request).add_answer;
@@ -491,14 +494,14 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
     if (add_answer != NULL) {
         objects->count = 0;
         add_answer(&source, request, reply, objects);
-        /* Each notification has its own reader, and a line about the school covers everybody. */
+        /* Adults are not added for notifications, or if the whole school is logged anyway. */
         if (reply != NULL && add_answer != of_notifications && objects->count <= READ_OBJECTS_MAX) {
             answer_persons_add_adults(&source, reply, objects);
         }
         object_list_finish(objects, READ_OBJECT_NONE);
     }
     objects->index = source_index(&source);
-    /* The first object of such an answer is the file itself. */
+    /* In an answer with a file, the first object is the file itself. */
     const uint64_t file = add_answer == of_file ? objects->at[0].id : 0;
     for (size_t i = 0; i < objects->count; i++) {
         objects->at[i].version = file != 0 ? file : version_of(&source, &objects->at[i]);

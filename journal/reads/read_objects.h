@@ -20,7 +20,7 @@ enum read_object_kind {
     READ_OBJECT_FILE = 5,
 };
 
-/* An answer about more objects counts as one about the school. */
+/* An answer with more objects than this is logged as a read of the whole school. */
 enum { READ_OBJECTS_MAX = 64 };
 
 struct read_object {
@@ -28,23 +28,23 @@ struct read_object {
     uint64_t id;
     uint64_t reader; /* The person for whom a front end reads, if the request has no actor. */
     uint32_t role;   /* The reader's role. */
-    /* A read of another version is logged again even within the same hour. The version of a page or
-     * a class changes when a pupil joins. For a file's owner, the version is the id of the file. */
+    /* The access log notes a read once an hour, but again if this version differs. For a page or a
+     * class it changes when a pupil joins. For a file's owner, it is the id of the file. */
     uint64_t version;
 };
 
 struct read_objects {
     uint64_t index; /* The answer is as of this index. 0: the node's applied index. */
-    size_t count;   /* At least 1. */
+    size_t count;   /* The number of items in `at`. At least 1. */
     struct read_object at[READ_OBJECTS_MAX];
-    struct read_objects *next; /* Adults, notifications and changes may exceed that limit. */
+    struct read_objects *next; /* More objects: adults, notifications and changes have no limit. */
 };
 
 /* Finds the objects that the request names. request may be NULL. */
 void read_objects_of_request(const ProtobufCMessage *request, struct read_objects *objects);
 
-/* Returns the objects that the answer has, in the arena. reply is NULL for a stream. Returns NULL
- * if the request names all of them, and also if there is no memory. */
+/* Returns whose data the answer has, in the arena. reply is NULL for a stream. Returns NULL if the
+ * request alone names all those objects, and also if there is no memory. */
 const struct read_objects *read_objects_of_answer(const struct journal_reader *reader,
     const ProtobufCMessage *request, const ProtobufCMessage *reply, struct arena *arena);
 
