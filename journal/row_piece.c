@@ -106,7 +106,8 @@ struct views_table {
     bool is_by_index; /* Its keys do not begin with a school. All its rows count as school 0's. */
 };
 
-/* Sums are left out: they decide no answer, and would only repeat each difference of a table. */
+/* Whether the row is a checksum over other rows (sums.h). Those are left out: they decide no
+ * answer, and would only repeat each difference of a table. */
 static bool is_sum(const struct views_table *table, struct bytes key)
 {
     return strcmp(table->name, "state") == 0 && key.data[0] >= SUMS_KEY_FIRST &&
@@ -123,7 +124,7 @@ static void read_table(struct row_piece *piece, struct txn *views, const struct 
         return;
     }
     put_u64_be(first, piece->school);
-    /* The row with the feature level has a key of one byte. */
+    /* One byte, or the walk would skip the row of the feature level, whose key is that short. */
     const struct bytes lowest = bytes_of(first, table->is_by_index ? 1 : sizeof first);
     from = key_is_less(from, lowest) ? lowest : from;
     checked_walk_open(&walk, views, table->table, from, 0);

@@ -8,7 +8,7 @@
 #include "journal/journal.h"
 #include <zhurnal/v1/views.pb-c.h>
 
-/* A piece takes milliseconds, so no snapshot of the views gets old. As a list it fits a message. */
+/* Bytes per piece: few enough to keep a read transaction short, and for a list to fit a message. */
 enum { ROW_PIECE_SIZE = 2 << 20 };
 
 /* Begin it with row_piece_init(). All that it points to is in the arena. */
@@ -18,12 +18,12 @@ struct row_piece {
     struct arena *arena;
     bool is_list;
     size_t full_size; /* ROW_PIECE_SIZE, unless a test lowers it. */
-    /* The result. */
+    /* The result: the log index that the rows are as of, and the next school with rows. */
     uint64_t index, next_school;
     struct sha256 sha; /* The hash of the rows, unless the piece is a list. */
     Zhurnal__V1__StoredRow **rows;
     size_t count;
-    Zhurnal__V1__StoredRow *next; /* NULL: no row is left. */
+    Zhurnal__V1__StoredRow *next; /* Where the next piece begins. NULL: no row is left. */
     /* Private. */
     size_t size, room;
 };
@@ -32,7 +32,7 @@ struct row_piece {
 void row_piece_init(struct row_piece *piece, uint64_t school, const Zhurnal__V1__RowChoice *choice,
     bool is_list, struct arena *arena);
 
-/* Fills the piece from all tables of the views, except `stamp` and the sums. Returns a status. */
+/* Fills the piece from the views, without the table `stamp` and the checksums. Returns a status. */
 int row_piece_read_views(struct row_piece *piece, struct txn *views, struct journal *journal);
 
 /* Below 0 if a comes before b in a piece, and 0 if they have the same table and key. NULL comes

@@ -25,7 +25,6 @@ size_t scan_count_unchecked(const struct journal *journal)
     return count;
 }
 
-/* Whether the keys of the table begin with the school. */
 static bool is_by_school(const struct sums *sums)
 {
     return sums->shift == 0;
@@ -58,7 +57,7 @@ void scan_school(struct journal *journal, uint64_t school)
     views_end_scan(&reading, &journal->views);
 }
 
-/* If `scan` is NULL, this scans the first unchecked part. */
+/* Checks the next part of a table for damage; with `scan` NULL, the first part not checked yet. */
 static uint64_t scan_part(struct journal *journal, unsigned table, struct scan *scan)
 {
     struct views_scan reading;

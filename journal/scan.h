@@ -1,5 +1,5 @@
-/* Looks for damage in the tables of a journal, part by part (sums.h). What it finds shows in
- * journal_is_damaged().
+/* Looks for damage in the tables of a journal, one part at a time: a school's rows, or a range of
+ * indexes (sums.h). What it finds shows in journal_is_damaged().
  *
  * Threads: any. A struct scan belongs to one at a time. */
 #ifndef JOURNAL_SCAN_H
@@ -7,11 +7,11 @@
 
 #include "journal/journal.h"
 
-/* Zero this struct before its first use. */
+/* The position of a running search for damage. Zero this struct before its first use. */
 struct scan {
-    uint64_t rounds;  /* How many rounds are complete. */
+    uint64_t rounds;  /* How many passes over all tables are complete. */
     bool reads_ahead; /* The caller sets it when the pages are not in memory. */
-    unsigned table;   /* Private, like the next field. */
+    unsigned table;   /* `table` and `part` say what is checked next. Both are private. */
     uint64_t part;
 };
 

@@ -27,7 +27,7 @@ uint64_t school_entries_next(const struct school_entries *all, size_t count)
     return next;
 }
 
-/* A school may be in the list twice. */
+/* All cursors at that index are moved, because a school may be in the list twice. */
 void school_entries_pass(struct school_entries *all, size_t count)
 {
     uint64_t next = school_entries_next(all, count);

@@ -12,15 +12,15 @@
 
 #define SCHOOL_ENTRIES_END UINT64_MAX
 
-/* A place between two entries of a school. It borrows the transaction, and must not move. */
+/* A cursor between two entries of a school. It borrows the transaction, and must not be moved. */
 struct school_entries {
     struct school_row row;
     struct tree tree;
-    uint64_t position; /* How many entries of the school are before the place. */
-    uint64_t next;     /* The index of the entry after the place, or SCHOOL_ENTRIES_END. */
+    uint64_t position; /* How many entries of the school are before the cursor. */
+    uint64_t next;     /* The log index of the entry after the cursor, or SCHOOL_ENTRIES_END. */
 };
 
-/* Sets the place to just after all entries up to the index `after`. */
+/* Sets the cursor to just after all entries up to the index `after`. */
 void school_entries_open(struct school_entries *entries, struct txn *txn, struct journal *journal,
     uint64_t school, uint64_t after);
 
@@ -29,10 +29,10 @@ uint64_t school_entries_next(const struct school_entries *all, size_t count);
 /* Moves past the entry that school_entries_next() returns. */
 void school_entries_pass(struct school_entries *all, size_t count);
 
-/* Moves the place to just after the school's first `position` entries. */
+/* Moves the cursor to just after the school's first `position` entries. */
 void school_entries_go_to(struct school_entries *entries, uint64_t position);
 
-/* The root of the tree of the entries before the place. It covers their indexes, bytes and
+/* The root of the tree of the entries before the cursor. It covers their indexes, bytes and
  * verdicts, and an erasure does not change it. */
 void school_entries_root(struct school_entries *entries, uint8_t root[SHA256_SIZE]);
 

@@ -47,7 +47,7 @@ static uint64_t whole_rows(const struct tree *tree)
     return tree->tail->size / TREE_ROW_LEAVES;
 }
 
-/* Returns how many subtrees of level 4 and above end with this row. */
+/* Returns how many complete subtrees of 16 or more leaves end with the last leaf of this row. */
 static size_t roots_in(uint64_t number)
 {
     return (size_t)__builtin_ctzll(number + 1) + 1;
@@ -224,7 +224,7 @@ static size_t count_up_to(const struct tree *tree, uint64_t number, uint64_t ind
     return count;
 }
 
-/* Searches for the first row that does not lie wholly before the index, or else uses the tail. */
+/* A binary search for the first row of 16 leaves with an entry after `index`, or else the tail. */
 uint64_t tree_size_at(const struct tree *tree, uint64_t index)
 {
     uint64_t low = 0;

@@ -7,7 +7,7 @@
 
 enum {
     KEY_SIZE = 8,
-    /* These flags are in the first byte of a place, above the kind of its row. */
+    /* Flags in the first byte of an encoded verdicts_place: several events; row.b is repeated. */
     HAS_MORE = 0x80,
     SAME_B = 0x40,
     PLACE_MAX = 1 + 4 * ROW_NUMBER_MAX,

@@ -15,13 +15,13 @@
 #include "journal/facts/fact.h"
 #include "journal/rules/verdict.h"
 
-/* A row that holds facts of each event from `first` to `last`. */
+/* A "place": a row of the views that holds facts of the entry's events `first` to `last`. */
 struct verdicts_place {
     uint16_t first, last;
     struct fact_row row;
 };
 
-/* Encodes places into the arena. False: no memory. */
+/* Encodes into the arena which rows hold the facts of an entry's events. False: no memory. */
 bool verdicts_encode_places(
     const struct verdicts_place *places, size_t count, struct arena *arena, struct bytes *encoded);
 
@@ -31,7 +31,7 @@ bool verdicts_next_place(struct bytes *rest, uint64_t school, uint32_t event, st
 
 struct verdicts_draft {
     uint8_t hash[SHA256_SIZE]; /* Zeros where the payload does not decode. */
-    struct bytes places;       /* Encoded. Borrowed from the transaction, where it was read. */
+    struct bytes places; /* From verdicts_encode_places(). After a read, borrowed from the txn. */
 };
 
 /* `index` must be higher than all indexes in the table. */

@@ -228,7 +228,8 @@ bool verifier_has_possible_time(const struct journal *journal, const struct reco
         return true;
     }
     const int64_t at_ms = entry_recorded_at(record->payload);
-    /* The leader may not have known the fields of later levels, and the rules do not read them. */
+    /* Check only the fields of the current feature level. The leader may not have known later ones,
+     * and the rules do not read them. */
     const uint32_t level = journal->now.level;
     struct bytes draft;
     const bool has_impossible_day = level <= JOURNAL_LEVEL_MAX &&
@@ -330,7 +331,7 @@ int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, st
 
 /* ---- other copies ---- */
 
-/* The verdict that the first copy got; zeros where it cannot be read. */
+/* The verdict computed for the first copy of the log; zeros if it cannot be read. */
 static struct verdict validated_at(struct verifier *verifier, uint64_t index)
 {
     struct txn txn;
@@ -349,8 +350,8 @@ static bool is_erased_in_first(const struct verifier *verifier, uint64_t index)
             numbers_compare_at) != NULL;
 }
 
-/* The leaf of an erased record does not depend on the bytes that are left. Its leaf in the school's
- * tree does, and is the same whatever each copy has erased. So this compares that leaf. */
+/* Compares an erased record by its leaf in the school's Merkle tree. That hash covers the bytes
+ * that are left, and is the same whatever a copy has erased. The log's leaf does not cover them. */
 static bool has_same_tree_leaf(
     struct verifier *verifier, const struct record *record, const struct verdict *verdict)
 {

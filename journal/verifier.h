@@ -36,7 +36,8 @@ struct verifier {
     size_t room;
     struct buffer erased_indexes; /* The first copy's erased records, as uint64_t. */
     struct erased_check erased;
-    struct erased_withheld withheld; /* Set it before a record of a running node is passed. */
+    /* The texts that a running node left out. Set it before passing that node's record. */
+    struct erased_withheld withheld;
     struct verifier_counts counts;
     uint64_t differing_index;    /* The record that was found wrong. A digest names none. */
     uint8_t digest[SHA256_SIZE]; /* verifier_end() sets this. */
@@ -67,7 +68,7 @@ int verifier_take(struct verifier *verifier, const struct record *record,
 bool verifier_has_possible_time(const struct journal *journal, const struct record *record);
 /* Adds the files of homework that the log has after the record which was taken last. */
 int verifier_list_files(struct verifier *verifier, struct stored_files *files, struct error *err);
-/* Ends the first copy. Fails as verifier_take() does. */
+/* Call it after the last record of the first copy of the log. Fails as verifier_take() does. */
 int verifier_end(struct verifier *verifier, struct error *err);
 
 /* Lends the views to read calls. Call it only after verifier_end(). Close the views before
@@ -78,7 +79,7 @@ void verifier_close_views(struct txn *views);
 /* Appends a struct checkpoint for each school, without its cluster. Only after verifier_end(). */
 int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, struct error *err);
 
-/* Compares a record of another copy, up to the last index taken. For `said` see above. */
+/* Compares a record of another copy, up to the last index taken. `said` is that copy's verdict. */
 int verifier_compare(struct verifier *verifier, const struct record *record,
     const struct verdict *said, struct error *err);
 

@@ -87,7 +87,7 @@ static bool add_persons(struct comparison *c, const struct fact *opened)
     return ok;
 }
 
-/* Adds the page's class or group. The owner of a pupil's own page is handled with its pupils. */
+/* Compares the name of the page's class or group. A pupil's own page is left to add_persons(). */
 static bool add_owner(struct comparison *c, const struct fact *opened)
 {
     switch (opened->page.owner_kind) {
@@ -100,7 +100,7 @@ static bool add_owner(struct comparison *c, const struct fact *opened)
     }
 }
 
-/* The past has an arena of its own, so that one answer can ask for all pages of a school. */
+/* The names at the signing are read in a temporary arena, so one answer can cover all pages. */
 bool renamed_since_signing(
     struct source *source, const struct fact *opened, Zhurnal__V1__PeriodLock *lock)
 {
@@ -129,7 +129,7 @@ uint64_t renamed_last_index(struct source *source, uint64_t person)
                 numbers[k] != 0 ? source_open_part(source, fact, numbers[k]) : said[k];
             if (text != NULL && said[k] != NULL && said[k][0] != '\0' &&
                 strcmp(said[k], text) != 0) {
-                /* The facts of a merged person come first, but may be the newer ones. */
+                /* Facts of a merged person come first in the row, so said_at may be the newer. */
                 const uint64_t end = fact->index > said_at[k] ? fact->index : said_at[k] + 1;
                 index = end > index ? end : index;
             }

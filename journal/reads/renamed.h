@@ -8,11 +8,12 @@
 #include "journal/model/source.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* Fills lock->renamed. The lock has its index and its author already. False: no memory. */
+/* Lists in lock->renamed the names that changed since the sign-off. lock must have its index and
+ * its author already. False: no memory. */
 bool renamed_since_signing(
     struct source *source, const struct fact *opened, Zhurnal__V1__PeriodLock *lock);
 
-/* Returns an index above all former name parts that are not hidden, or 0 if there are none. */
+/* Returns a log index above all entries with a former, not hidden name of the person. 0: none. */
 uint64_t renamed_last_index(struct source *source, uint64_t person);
 
 #endif

@@ -90,7 +90,7 @@ static void say_of_pupil(
         e->marks_brought->pupil = fact->final.pupil;
         e->marks_brought->subject = fact->final.subject;
         e->marks_brought->period = fact->final.period;
-        /* An empty mark still says that the sheet closes the period. */
+        /* A mark that the actor may not see is sent empty, to show that there is a final mark. */
         e->marks_brought->final_mark = fact->final.mark_kind == 0 ? NULL
             : told->veiled                                        ? new_mark(source, 0, 0)
                            : new_mark(source, fact->final.mark_kind, fact->final.number);
@@ -149,8 +149,8 @@ static bool is_of_lesson(const struct fact *fact)
         (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == 0);
 }
 
-/* Reports all of an imported lesson. Of a teacher's lesson before the first day, reports only that
- * it exists. */
+/* Adds all facts of an imported lesson to the answer. Of a teacher's lesson before the school began
+ * to use this journal (kept_from), it adds only the LessonHeld. */
 static bool tell_lesson(struct telling *t, struct fact_list list)
 {
     bool is_copy = false;

@@ -6,8 +6,8 @@
 
 #include "journal/model/reading.h"
 
-/* Adds what a row of facts gives to the answer, and its share of the answer's limit to *size.
- * Returns false if there is no memory. kept_from is imports_kept_from(). */
+/* Adds the events of one row of facts to the answer, and what they count against its size limit to
+ * *size. kept_from is the school's first day in this journal. False: no memory. */
 bool roster_marks_add(struct reading *reading, uint32_t kept_from, const struct fact_row *row,
     struct fact_list list, Zhurnal__V1__GetRosterResponse *out, size_t *size);
 /* Like roster_marks_add(), for one fact that refers to this row's page or class. The event in the

@@ -87,9 +87,9 @@ static uint64_t first_index(struct fact_list list, const struct fact *set)
     return set->index;
 }
 
-/* Whether the substitution was made for an absence on some of these days, which was corrected or
- * voided afterwards. A substitution that began while the teacher was at school has another
- * cause. */
+/* Whether the substitution was made for a teacher's absence on some of these days, and that absence
+ * was later corrected or voided. A substitution that began while the teacher was at school was not
+ * made for an absence. */
 static bool has_lost_absence(struct search *s, const struct fact *set, struct day_span days)
 {
     const uint32_t first = set->substitution.from_day;
@@ -136,7 +136,7 @@ static struct day_span days_back(struct search *s, uint64_t person, uint32_t day
     return day_span_common(days, present);
 }
 
-/* Adds the change of room that joined groups get in the same entry as the substitution. */
+/* Adds the room change that was recorded with the substitution, as when groups are joined. */
 static bool add_room_of(struct search *s, Zhurnal__V1__Conflict *conflict, const struct fact *set)
 {
     const struct fact_list list =
@@ -272,7 +272,8 @@ static int newest_first(const void *left, const void *right)
     return compare_order(*(const struct fact *const *)right, *(const struct fact *const *)left);
 }
 
-/* A move or a cancellation can be voided only after the later ones in the same slots. */
+/* Adds `first`. For a move or cancellation it also adds the later ones in the same timetable slots,
+ * newest first, because those must be voided before it. */
 static bool add_with_later(
     struct search *s, Zhurnal__V1__Conflict *conflict, const struct fact *first)
 {
@@ -317,13 +318,13 @@ static Zhurnal__V1__Conflict *conflict_at(
     return conflict;
 }
 
-/* Whether the changed lesson is gone. It may be NULL. A cancelled or moved lesson still exists. */
+/* Whether the lesson of `change` is gone (NULL counts). A cancelled or moved one still exists. */
 static bool is_gone(const struct schedule_lesson *lesson, const struct fact *change)
 {
     if (lesson == NULL || lesson->held != 0 || lesson->hour != NULL) {
         return lesson == NULL;
     }
-    /* Without an hour of the timetable, only an earlier move can have brought a lesson here. */
+    /* The timetable has no lesson at this time, so one exists only if it was moved here. */
     return leaves_bell(change) ? compare_order(lesson->changes[0], change) == 0
                                : !lesson->is_planned;
 }

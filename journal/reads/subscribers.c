@@ -82,7 +82,7 @@ static bool is_signed_in(struct facts *facts, const struct fact *push)
     struct fact_row row;
     struct fact_list list;
     bool holds = account == NULL || account->index < push->index;
-    /* Another portal may have recorded the end of the session a moment earlier. */
+    /* Search one period further back: another portal may have just recorded the session's end. */
     facts_walk_open(&walk, facts, ROW_ENDED_SESSIONS, push->subscription.person,
         accounts_period(clock_resets_time_of(facts, push)) - 1);
     while (holds && facts_walk_next(&walk, &row, &list)) {

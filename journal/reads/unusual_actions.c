@@ -10,7 +10,7 @@
 
 static const int64_t DAY_MS = INT64_C(24) * 3600 * 1000;
 
-/* Reads the stored row: a dropped id has no shown row, but actions on it must stay listed. */
+/* Reads a row as stored, ignoring merges: actions on an id that was merged away stay listed. */
 static struct fact_list stored(struct source *source, enum fact_row_kind kind, uint64_t id)
 {
     return facts_stored(
@@ -178,7 +178,8 @@ char *unusual_actions_name_at(struct source *source, uint64_t person, uint64_t i
     return name != NULL && name[0] == '\0' ? source_person_name(source, person) : name;
 }
 
-/* Hidden names cannot be compared, but an erasure must not remove the action from the list. */
+/* Reports the renaming of a pupil who has marks. A hidden former name counts as different, so that
+ * an erasure does not remove the renaming from the list. */
 static void check_renaming(
     const struct unusual_search *s, const struct fact *at, const struct fact *said, uint64_t person)
 {

@@ -20,7 +20,7 @@ struct unusual_action {
     uint32_t event;
     int64_t recorded_at_ms;
     uint64_t author;
-    uint64_t person; /* As in zhurnal.v1.AccessNote. 0: the whole school. */
+    uint64_t person; /* Whose account or name it is; of a link, the pupil. 0: the whole school. */
     uint64_t other;  /* The parent of a link, or the dropped id. 0: none. */
 };
 

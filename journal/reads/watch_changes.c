@@ -14,8 +14,8 @@
 
 /* Above these limits, reading everything again is cheaper than finding what has changed. */
 enum { SUMMED_ENTRIES_MAX = 1000, SUMMED_CHANGES_MAX = 500, SUMMED_BYTES_MAX = 8 << 20 };
-/* An answer of ListChanges ends with the entry, and with the listener, that reaches one of these.
- */
+/* Size limits of a ListChanges answer. It ends after the entry that reaches a LISTED_ limit, and
+ * after the listener that reaches a HEARD_ limit. */
 enum { LISTED_ENTRIES_MAX = 500, LISTED_FACTS_MAX = 4096, LISTED_BYTES_MAX = 8 << 20 };
 enum { HEARD_CHECKS_MAX = 200000, HEARD_CHANGES_MAX = 20000, HEARD_BYTES_MAX = 24 << 20 };
 
@@ -103,7 +103,8 @@ static bool concerns_pupil(const struct read_rights *access, uint64_t pupil)
     return found;
 }
 
-/* Other families learn of an answer only if the question has limited places, which they see. */
+/* Whether an answer to a message's question concerns the actor. Other families learn of it only if
+ * a choice has a limited number of places, because they see those. */
 static bool concerns_answer(
     const struct message_reader *actor, const struct read_rights *access, const struct fact *answer)
 {
@@ -126,7 +127,7 @@ static bool concerns_answer(
 static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t pupil)
 {
     struct message_reader actor = addressees_actor(r->reading);
-    actor.role = 0; /* A browser stores the answers of all roles of its person. */
+    actor.role = 0; /* Match any role: a browser caches the answers for all roles of its user. */
     switch (fact->kind) {
     case KIND(MESSAGE_SENT):
         return messages_ways_by_fact(&actor, fact) != 0;
@@ -153,8 +154,8 @@ static bool concerns_head_or_requester(struct response *r, const struct fact *fa
         merges_kept(&r->source->facts, fact->request.requester) == access->person;
 }
 
-/* A teacher may not read of a pupil who has left her page, or is not there yet. But her stored page
- * lists its pupils, so she learns of each school order that can change a page. */
+/* Whether the fact may change the list of pupils in a page that a browser has cached. All staff
+ * learn of such facts, even of pupils who have left their pages or are not on them yet. */
 static bool changes_stored_lists(const struct response *r, const struct fact *fact)
 {
     return r->summed_index != 0 && read_rights_to_all(&r->reading->access, READ_RIGHTS_STAFF) &&
@@ -257,7 +258,7 @@ struct listing {
     uint64_t index; /* The entry that is being read. */
     struct listed_fact *facts;
     size_t count, room;
-    size_t change_count; /* The number of changes in the reply. */
+    size_t change_count;
 };
 
 static bool list_fact(void *arg, uint32_t k, const struct fact *fact)

@@ -18,9 +18,9 @@ enum { NEXT_LESSON_DAYS = 21 };
 
 struct search {
     struct source *source;
-    const struct fact *opened; /* The page's PageOpened. */
-    uint64_t pupil;            /* The pupil whose diary is read, or 0. */
-    struct bells bells;        /* It is opened when it is first needed. */
+    const struct fact *opened;
+    uint64_t pupil;     /* The pupil whose diary is read, or 0. */
+    struct bells bells; /* It is opened when it is first needed. */
 };
 
 static struct fact_list row_of(const struct search *s, uint64_t lesson)
@@ -98,8 +98,8 @@ static const struct fact *find_homework(const struct search *s, uint64_t work)
     return homework;
 }
 
-/* Whether find_homework() returns this homework. A work has at most one homework in force, so that
- * case needs no search. */
+/* Whether this is the homework that find_homework() returns for its work. A work has at most one
+ * homework in force, so for a homework in force no search is needed. */
 static bool holds_for_its_work(const struct search *s, const struct fact *homework)
 {
     return facts_in_force(&s->source->facts, homework)
@@ -107,7 +107,7 @@ static bool holds_for_its_work(const struct search *s, const struct fact *homewo
         : find_homework(s, homework->text.work) == homework;
 }
 
-/* `homework` may be out of force. NULL: no memory. */
+/* Makes the answer's item for a homework, which may be corrected or voided. NULL: no memory. */
 static Zhurnal__V1__WorkToHandIn *new_work(struct search *s, const struct fact *homework)
 {
     struct source *source = s->source;

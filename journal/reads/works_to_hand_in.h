@@ -1,5 +1,5 @@
-/* Homework that wants photos, with what was handed in, for pages, diaries and a teacher's week.
- * Threads: the source's. Each function returns false where there is no memory. */
+/* Homework for which pupils hand in photos, and those photos, for pages, diaries and a teacher's
+ * week. Threads: the source's. Each function returns false where there is no memory. */
 #ifndef JOURNAL_READS_WORKS_TO_HAND_IN_H
 #define JOURNAL_READS_WORKS_TO_HAND_IN_H
 

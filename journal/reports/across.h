@@ -10,7 +10,7 @@ struct report_table {
     char **columns;
     size_t column_count;
     Zhurnal__V1__Row **rows;
-    size_t n_rows; /* SOURCE_ADD() needs this name. */
+    size_t n_rows; /* The number of rows. SOURCE_ADD() needs the name to be n_ plus `rows`. */
 };
 
 /* Returns a row with `count` empty values. NULL: no memory. */

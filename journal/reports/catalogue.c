@@ -52,7 +52,7 @@ static int value_named(
         *c = (char)toupper((unsigned char)*c);
     }
     const ProtobufCEnumValue *value = protobuf_c_enum_descriptor_get_value_by_name(type, name);
-    assert(value != NULL); /* The file names something that the contract does not have. */
+    assert(value != NULL); /* Fails if a .sql file names a value that the API's enum lacks. */
     return value != NULL ? value->value : 0;
 }
 

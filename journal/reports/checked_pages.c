@@ -32,7 +32,7 @@ struct overlay {
     char temporary[DIRECTORY_PATH_SIZE]; /* The system's VFS borrows this name. */
 };
 
-/* SQLite does not say for which database it opens a temporary file. */
+/* The directory for temporary files. SQLite does not say for which database it opens one. */
 static _Thread_local char directory[DIRECTORY_PATH_SIZE];
 
 static sqlite3_vfs *system_vfs;
@@ -54,7 +54,7 @@ static int read_page(sqlite3_file *file, uint8_t *page, sqlite3_int64 offset)
 {
     int result = system_of(file)->xRead(file, page, CHECKED_PAGE_SIZE, offset);
     if (result == SQLITE_IOERR_SHORT_READ) {
-        return offset == 0 ? result : SQLITE_CORRUPT; /* A new file has no first page yet. */
+        return offset == 0 ? result : SQLITE_CORRUPT; /* Only a new file may lack page one. */
     }
     bool is_whole = get_u32_le(page + SUM_AT) == sum_of(page, offset);
     return result != SQLITE_OK || is_whole ? result : SQLITE_CORRUPT;

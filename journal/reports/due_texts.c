@@ -41,7 +41,7 @@ static void add_text(struct listing *l, uint64_t person, Zhurnal__V1__TextCatego
         schema_enum_name(&zhurnal__v1__text_category__descriptor, (int)category));
 }
 
-/* The text is listed under a person whose block would cover it. */
+/* Lists a personal text that is not hidden yet, under the person whose request could hide it. */
 static void on_use(void *arg, const struct text_use *use)
 {
     struct listing *l = arg;

@@ -6,7 +6,7 @@
 
 #include <sqlite3.h>
 
-/* The source outlives the connection. Returns an SQLite result code. */
+/* Registers the SQL functions. `source` must outlive `db`. Returns an SQLite result code. */
 int due_texts_add_functions(sqlite3 *db, struct source *source);
 
 #endif

@@ -73,8 +73,8 @@ static int by_index(const void *key, const void *item)
     return (index > record->index) - (index < record->index);
 }
 
-/* The callback of struct journal_reader. A missing record fails the export, to avoid wrong
- * tables. */
+/* Finds a record in x->kept, as the callback of struct journal_reader. A missing record fails the
+ * export, because the tables would be wrong without it. */
 static bool read_kept(void *arg, uint64_t index, struct record *record)
 {
     struct extract *x = arg;
@@ -138,7 +138,7 @@ static void evolve(struct extract *x, const struct record *record, const struct 
     }
 }
 
-/* The validator has not seen the fields of later levels. */
+/* Decodes the entry as its validator saw it: without the fields of later feature levels. */
 static int decode(struct extract *x, struct bytes payload, struct entry *entry)
 {
     int status = x->level <= JOURNAL_LEVEL_MAX
@@ -192,7 +192,8 @@ int extract_add(struct extract *extract, const struct record *record, const stru
         return STATUS_OK;
     }
     extract_reach(extract, record->index);
-    /* The stamp shows at which level the log began. It is too low only just after a raise. */
+    /* The leader writes its feature level into each entry, which shows the level at which the log
+     * began. That number is too low only just after the level was raised. */
     uint32_t stamped = entry_stamped_level(record->payload);
     extract->level = stamped > extract->level ? stamped : extract->level;
     extract->journal.now.level = extract->level;

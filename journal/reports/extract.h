@@ -18,11 +18,11 @@ struct extract {
     struct journal journal;
     struct txn txn;
     bool in_txn;
-    size_t batch;       /* Entries in the transaction. */
+    size_t batch;       /* How many entries were added in the open transaction. */
     uint32_t level;     /* The feature level that has validated the last entry. */
-    struct arena arena; /* Of one entry. */
-    /* Set this before the first record, if the records come from a file and outlive the extract.
-     * Their form is then checked, and the reader gets all records, with their texts. */
+    struct arena arena; /* Temporary memory for the entry that is being added. */
+    /* If true, the reader gets all records with their texts, and their form is checked. Set it
+     * before the first record, if the records come from a file and outlive the extract. */
     bool borrows_all;
     /* The records with a timetable or a calendar, by index: facts do not hold all of these events.
      */
@@ -49,7 +49,8 @@ bool extract_make_registration(const Zhurnal__V1__Event *event, const uint8_t en
 /* Advances to this index of the log. The school has no record in between. */
 void extract_reach(struct extract *extract, uint64_t index);
 
-/* Call it after the last record. *reader is valid until extract_close(). Names need borrows_all. */
+/* Gives a reader of the facts, valid until extract_close(). Call it after the last record. Persons'
+ * names can be read only if borrows_all is set. */
 int extract_read(struct extract *extract, const struct journal_reader **reader, struct error *err);
 
 #endif

@@ -127,7 +127,8 @@ static void prepare(struct fill *fill)
         "SELECT entry FROM entry WHERE entry_id = ? AND outcome = 'ACCEPTED'";
     static const char find_moved[] =
         "SELECT DISTINCT to_day FROM lesson_moved WHERE page = ? AND to_day NOT BETWEEN ? AND ?";
-    /* A sample may add an entry late. The offsets that were recorded after it do not count. */
+    /* An auditor's sample may add an entry out of order. UTC offsets of later entries are
+     * skipped. */
     static const char find_offset[] =
         "SELECT ifnull((SELECT minutes FROM utc_offset_set WHERE from_ms <= ? AND id < ? "
         "ORDER BY from_ms DESC, id DESC LIMIT 1), (SELECT utc_offset_minutes FROM "
@@ -269,7 +270,7 @@ static void change_other_kinds(
         fill_void(fill, event->entry_voided->ref, head->id);
     } else if (event->kind_case == KIND(ENTRY_CORRECTED)) {
         fill->touches_all = true;
-        fill_unmerge(fill); /* fill_correct() copies a row, which needs its recorded ids. */
+        fill_unmerge(fill); /* fill_correct() copies a row, which must have its unmerged ids. */
         fill_correct(fill, event->entry_corrected, head);
     } else if (event->kind_case == KIND(PERSON_REMOVED)) {
         fill->touches_all = true;
@@ -352,7 +353,7 @@ static void add_events(struct fill *fill, const struct record *record, const str
         if (!is_own(fill, draft, k)) {
             continue;
         }
-        /* At level 1 the verdict says only "not validated" for its events. */
+        /* At feature level 1 events are not validated, so their timeliness is "NA". */
         const struct event_verdict *validated = k < verdict->count ? &verdict->events[k] : NULL;
         head.id = fill_row_id(record->index, (uint32_t)k + 1);
         head.timeliness = validated != NULL && validated->timeliness != 0
@@ -413,7 +414,8 @@ void fill_add(struct fill *fill, const struct record *record, const struct verdi
         int64_t offset_minutes = fill_ask(fill, fill->find_offset);
         add_entry(fill, record, &entry, verdict, moment_of(entry.recorded_at_ms, offset_minutes));
         if (verdict->outcome == VERDICT_ACCEPTED) {
-            /* If a later level has validated the entry anyway, it has no duplicates. */
+            /* This is the level that the leader wrote into the entry. If a later level has
+             * validated the entry anyway, it has no duplicates. */
             fill->is_of_level_1 = entry_is_of_level_1(record->payload);
             add_events(fill, record, &entry, verdict, offset_minutes);
         }

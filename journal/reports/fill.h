@@ -23,12 +23,12 @@ enum { FILL_BUSY_MS = 100 };
 
 struct fill_options {
     uint64_t school;
-    bool is_export;  /* The file is for others: no WAL file, no checksums, and only this fill. */
+    bool is_export;  /* An export is filled only once, and has no WAL file and no page checksums. */
     bool with_texts; /* Also fill the table `text` and the view `person` with personal texts. */
     const struct sample *sample; /* NULL: all entries are filled. */
 };
 
-/* Where the tables of a node come from: see refresh.h. An export has zeros. */
+/* Hashes of the entries, format and program that made a node's tables. An export has zeros. */
 struct fill_origin {
     uint8_t entries[SHA256_SIZE], format[SHA256_SIZE], build[SHA256_SIZE];
 };
@@ -41,19 +41,20 @@ struct fill {
     bool is_of_level_1; /* The current entry is of level 1, which accepts duplicates. */
     uint64_t upto;      /* The last index that was read. */
     uint64_t derived;   /* The last index that the computed tables know. */
-    /* Rows of any kind may have changed after `derived`, and not only of the kinds added here. */
+    /* True if rows of any event kind may have changed after `derived`, as after a void. */
     bool touches_all;
-    /* The stored origin. A value that the caller puts here is stored with upto. */
+    /* The hashes stored in the file. A value that the caller puts here is stored with upto. */
     struct fill_origin origin;
     /* If the caller sets it, fill_close() refills all tables that come from its reader's facts. */
     bool distrusts_facts;
-    /* An export sets these before fill_add(): the record's ReplayResponse.hidden_events. */
+    /* The events whose texts must be hidden. An export sets them before fill_add(), from the
+     * record's ReplayResponse.hidden_events. */
     const uint32_t *hidden;
     size_t hidden_count;
     struct schema schema;
     struct rows rows;
     sqlite3_stmt *add_entry, *add_text, *find_entry, *find_kind, *find_moved, *find_offset;
-    struct arena arena; /* Of one entry, pupil or page. */
+    struct arena arena; /* Temporary memory for one entry, pupil or page. */
     int status;         /* The first failure; after it nothing is added. */
     bool is_damaged;    /* That failure shows that the file is unusable. */
     char reason[128];   /* SQLite's message for that failure. */
@@ -67,7 +68,7 @@ int fill_open(
 /* The first index that the tables do not know yet. */
 uint64_t fill_next(const struct fill *fill);
 
-/* Adds a command and its verdict. No record from fill_next() up to it may be the school's. */
+/* Adds an entry with its verdict. No entry of the school from fill_next() on may be skipped. */
 void fill_add(struct fill *fill, const struct record *record, const struct verdict *verdict);
 
 /* Keeps what was added if nothing has failed, and otherwise leaves the file as it was. upto: the

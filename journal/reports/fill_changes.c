@@ -90,7 +90,7 @@ static void retire_along(
 
 void fill_remove(struct fill *fill, uint64_t person, int64_t gone)
 {
-    fill_unmerge(fill); /* The person's rows may still have the id of a merge that is voided. */
+    fill_unmerge(fill); /* Undo merges first: rows may still have the id of a voided merge. */
     for (unsigned i = 0; i < fill->schema.kind_count; i++) {
         const struct schema_table *table = fill->schema.kinds[i];
         if (event_table_find(table->kind)->persons.tie == PERSONS_ORDER ||
@@ -105,8 +105,8 @@ void fill_remove(struct fill *fill, uint64_t person, int64_t gone)
 
 /* ---- level 1, and EntryCorrected ---- */
 
-/* At level 1 a reference to a corrected event means its newest version. NULL: it was voided, or
- * there is no such row. */
+/* Returns the table of the newest version of the event that `ref` names, and its row in *id. That
+ * is what a reference means at level 1. NULL: it was voided, or there is no such row. */
 static struct schema_table *find_latest(
     struct fill *fill, const Zhurnal__V1__EventRef *ref, int64_t *id)
 {
@@ -174,7 +174,7 @@ void fill_retire_clashing(struct fill *fill, struct schema_table *table, int64_t
     if (key == NULL) {
         return;
     }
-    /* A pupil whom the new attendance record does not name keeps his old attendance. */
+    /* Copy the old attendance of each pupil whom the new attendance record does not name. */
     if (table->kind == KIND(ATTENDANCE_TAKEN)) {
         run_with(fill,
             "INSERT INTO attendance_taken_exceptions SELECT ?1, x.n + ifnull((SELECT max(n) "
@@ -200,8 +200,8 @@ void fill_retire_clashing(struct fill *fill, struct schema_table *table, int64_t
     }
 }
 
-/* Returns the SQL that gives the new row its value: ?1 is the new row, and ?2 the correction's.
- * Returns NULL if the value does not fit the fact's kind. Level 1 accepts and ignores that. */
+/* Returns the SQL that copies a correction's value (row ?2) into the new row ?1. Returns NULL if
+ * the value does not fit the event's kind: level 1 accepts and ignores such a correction. */
 static const char *sql_for_value(
     const struct schema_table *table, const Zhurnal__V1__EntryCorrected *corrected)
 {
@@ -251,14 +251,14 @@ void fill_correct(
     if (sql == NULL || !fill_check(fill, rows_copy(&fill->rows, table, id, &copy))) {
         return;
     }
-    if (table->kind == KIND(ATTENDANCE_TAKEN)) { /* It is about one pupil. */
+    if (table->kind == KIND(ATTENDANCE_TAKEN)) { /* Only one pupil's attendance is replaced. */
         const int64_t pupil[] = {head->id, (int64_t)corrected->attendance->pupil};
         run_with(
             fill, "DELETE FROM attendance_taken_exceptions WHERE id = ?1 AND pupil = ?2", pupil, 2);
     }
     run_with(fill, sql, (const int64_t[]){head->id, head->id}, 2);
     (void)fill_check(fill, rows_retire(&fill->rows, table, id, head->id));
-    if (!fill->is_of_level_1) { /* It keeps one row, like a correction by Event.replaces. */
+    if (!fill->is_of_level_1) { /* Above level 1 only the copy stays, as with Event.replaces. */
         run_with(fill, "DELETE FROM entry_corrected_all WHERE id = ?1", &head->id, 1);
     }
 }

@@ -11,7 +11,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { NO_END = 99991231 }; /* How the tables write a last day that is open. */
+enum { NO_END = 99991231 }; /* The last day that the tables give to a period without an end. */
 enum { MONTH_AND_DAY = 10000, NEW_YEAR = 101 };
 
 /* One table while it is filled. Functions that return bool return false where there is no memory;
@@ -19,10 +19,10 @@ enum { MONTH_AND_DAY = 10000, NEW_YEAR = 101 };
 struct filling {
     struct fill *fill;
     sqlite3_stmt *insert;
-    struct source *school; /* Holds what all pupils or pages need. */
+    struct source *school; /* Reads and caches the facts that all pupils or pages need. */
     struct bells bells;
-    struct source one; /* Holds what one pupil or page needs. */
-    uint32_t from_day; /* The rows of earlier days are kept. 0: all rows are refilled. */
+    struct source one; /* Reads and caches the facts of the current pupil or page. */
+    uint32_t from_day; /* The first day to fill again; earlier rows are kept. 0: all days. */
 };
 
 /* Numbers that are 0 become NULL where the statement says nullif(). */
@@ -128,7 +128,7 @@ static struct day_span days_of_timetable(struct source *source, const struct fac
     return (struct day_span){year->year.first_day, year->year.last_day};
 }
 
-/* A lesson may be moved to any day. The table of moves gives the other days to fill. */
+/* Adds the days outside `done` to which lessons of the page were moved: any day is possible. */
 static bool add_other_days(struct filling *f, struct schedule *schedule, struct day_span done)
 {
     sqlite3_stmt *moved = f->fill->find_moved;
@@ -146,10 +146,10 @@ static bool add_other_days(struct filling *f, struct schedule *schedule, struct 
     return ok;
 }
 
-/* Older feature levels accepted school years of centuries. Beyond its first three calendar years,
- * one is planned only for those in which the school has entries, and for their neighbours.
- * replan.sql adds the next one in time. Returns the first day to plan from `day` on, or
- * UINT32_MAX. */
+/* Returns the first day from `day` on for which to plan lessons, or UINT32_MAX. Older feature
+ * levels accepted school years that last centuries. So after its first three calendar years, a
+ * school year is planned only for calendar years in which the school has entries, and for their
+ * neighbours. replan.sql adds the next year in time. */
 static uint32_t skip_unused_years(struct filling *f, uint32_t first_day, uint32_t day)
 {
     char sql[160];
@@ -202,7 +202,7 @@ struct table_row {
 #define CLASS_MOVES \
     "'pupil_enrolled', 'pupil_moved', 'pupil_left', 'person_removed', 'persons_merged'"
 #define ASSIGNMENTS "'teaching_assigned', 'teaching_ended', 'staff_dismissed'"
-/* Voiding one of these retires nothing that the tables here depend on. Any other void may. */
+/* Event kinds whose voiding changes none of the tables of this file. Any other void may. */
 #define DAILY                                                                                   \
     "'lesson_held', 'attendance_taken', 'homework_set', 'work_set', 'mark_set', 'note_added', " \
     "'final_mark_set', 'comment_added', 'absence_excused', 'message_sent', 'staff_away', "      \

@@ -33,7 +33,7 @@ static void each_of_table(struct fill *fill, const struct schema_table *kind,
     }
 }
 
-/* Events that identify the person behind an id are not renamed. */
+/* Calls each() for the columns of person ids, except in events that define who an id is. */
 static void each_column(struct fill *fill, column_cb each)
 {
     for (unsigned i = 0; i < fill->schema.kind_count && fill->status == STATUS_OK; i++) {
@@ -66,8 +66,8 @@ void fill_unmerge(struct fill *fill)
     }
 }
 
-/* As in evolve.c: a correction belongs to the id of what it corrects. `merged_at` says which ids
- * were one person when the correction was recorded. Returns whether a row has changed. */
+/* Gives corrections the person id of the event that they correct, as evolve.c does. `merged_at`
+ * says which ids were one person when a correction was recorded. Returns whether a row changed. */
 static bool follow_corrections(struct fill *fill, const struct column *c)
 {
     fill_run_and_free(fill,

@@ -19,8 +19,8 @@ static inline int64_t fill_row_id(uint64_t index, uint32_t event)
     return (int64_t)(index << SCHEMA_EVENT_BITS | event);
 }
 
-/* Returns false if no row of this kind was added or changed after fill->derived. A kind gets its
- * statement `insert` with the first row that this fill adds. */
+/* Returns false if no row of this event kind was added or changed after fill->derived. `insert`
+ * shows added rows, because that statement is prepared only for the first row that is added. */
 static inline bool fill_touches(const struct fill *fill, const struct schema_table *kind)
 {
     return fill->touches_all || kind->insert != NULL;
@@ -28,8 +28,8 @@ static inline bool fill_touches(const struct fill *fill, const struct schema_tab
 
 /* ---- fill_facts.c ---- */
 
-/* Fills member, on_page, teaching and planned again, where events after fill->derived concern them.
- */
+/* Fills the tables `member`, `on_page`, `teaching` and `planned` again from the school's facts, as
+ * far as events after the index fill->derived have changed them. */
 void fill_from_facts(struct fill *fill, const struct journal_reader *reader);
 
 /* ---- fill_merges.c ---- */
@@ -41,18 +41,18 @@ void fill_unmerge(struct fill *fill);
 
 /* ---- fill_changes.c ---- */
 
-/* Retires the rows that say who the person is, and where. */
+/* Takes a removed person's rows of name, enrolment, password and the like out of force. */
 void fill_remove(struct fill *fill, uint64_t person, int64_t gone);
 /* A rows_find_cb. `arg` is the struct fill, and `ref` is an EventRef. */
 int64_t fill_find_row(void *arg, const void *ref);
 /* Retires the event that ref names, and all that was recorded for it. */
 void fill_void(struct fill *fill, const Zhurnal__V1__EventRef *ref, int64_t gone);
-/* A correction of level 1 has only the new value. The corrected event gets a new row with that
- * value, as if the whole event had been recorded again. */
+/* Handles an EntryCorrected, which has only the new value. The corrected event gets a new row with
+ * that value, as if the whole event had been recorded again. */
 void fill_correct(
     struct fill *fill, const Zhurnal__V1__EntryCorrected *corrected, const struct row_head *head);
 
-/* For level 1: of two rows with the same key, the new one wins. */
+/* Takes other rows with the key of row `id` out of force: feature level 1 accepts duplicates. */
 void fill_retire_clashing(struct fill *fill, struct schema_table *table, int64_t id);
 
 #endif

@@ -115,7 +115,7 @@ static const struct words_row *row_of(enum words_list list, sqlite3_value *name)
     return words_named(list, (const char *)sqlite3_value_text(name));
 }
 
-/* The result stays NULL if the table has no word. */
+/* Makes a static word the SQL result. For an empty word the result stays NULL. */
 static void give_word(sqlite3_context *context, const char *word)
 {
     if (word[0] != '\0') {
@@ -321,7 +321,7 @@ static void take_wanted_action(void *arg, const struct unusual_action *found)
     wanted->action = found->event == wanted->event ? found->action : wanted->action;
 }
 
-/* September has thousands of codes and links, so each call has an arena of its own. */
+/* A report may call this thousands of times, as in September, so each call has its own arena. */
 static void on_unusual_action(sqlite3_context *context, int count, sqlite3_value **values)
 {
     const struct source *of_query = source_of(context);
@@ -399,7 +399,7 @@ static void on_planned_works(sqlite3_context *context, int count, sqlite3_value 
 
 static bool append_timetable(sqlite3_str *json, struct schedule *schedule, struct day_span days)
 {
-    enum { YEAR_DAYS = 2 * 366 }; /* Older feature levels accepted school years of centuries. */
+    enum { YEAR_DAYS = 2 * 366 }; /* Limits the loop: old school years may last centuries. */
     bool ok = true;
     uint32_t day = days.from;
     for (int i = 0; ok && i < YEAR_DAYS && day <= days.to && civil_day_exists(day); i++) {

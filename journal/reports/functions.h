@@ -103,7 +103,7 @@ struct functions {
 
 /* functions outlives the connection. Returns an SQLite result code. */
 int functions_add(sqlite3 *db, struct functions *functions, struct source *source);
-/* The struct may also be still zeroed. */
+/* It is safe to call this on a struct that is still all zeros. */
 void functions_deinit(struct functions *functions);
 
 #endif

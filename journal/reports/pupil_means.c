@@ -1,6 +1,6 @@
 #include "journal/reports/pupil_means.h"
 
-/* This size holds a few classes. A source searches its pages one by one, so more is slower. */
+/* The cache holds a few classes. Its pages are searched one by one, so a larger one is slower. */
 enum { KEPT_BYTES = 2 << 20 };
 
 static void begin_anew(struct pupil_means *means)

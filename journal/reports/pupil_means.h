@@ -15,7 +15,7 @@ struct pupil_means {
 
 /* Do not move `means` afterwards. */
 void pupil_means_init(struct pupil_means *means, const struct source *of_query);
-/* The struct may also be still zeroed. */
+/* It is safe to call this on a struct that is still all zeros. */
 void pupil_means_deinit(struct pupil_means *means);
 
 /* *mean is in hundredths, and 0 where the pupil has no marks. False: no memory. */

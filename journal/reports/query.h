@@ -25,7 +25,9 @@ struct query {
     /* Only reports.h uses the next fields. */
     uint64_t disk_budget; /* Bytes for the tables of all schools. 0: as the disk allows. */
     bool is_filling;      /* The last call has left the tables incomplete. */
-    bool has_discarded;   /* A call rebuilds the tables only once, so it ends on a bad disk too. */
+    /* This call has deleted the tables. It does so only once, so that it cannot loop on a bad
+     * disk. */
+    bool has_discarded;
 };
 
 /* The answer in messages that are small enough to send; at least one. All is in the source's arena.

@@ -23,8 +23,8 @@ static void open_entries(struct school_entries entries[SCHOOLS], struct txn *vie
 
 /* ---- the origin ---- */
 
-/* The linker's notes hold the build id, a hash of all code and SQL. The first object is the program
- * itself. */
+/* Hashes the ELF notes, which hold the build id: a hash of all code and SQL. It stops after the
+ * first loaded object, which is the program itself. */
 static int hash_notes(struct dl_phdr_info *program, size_t size, void *sha)
 {
     (void)size;
@@ -80,7 +80,7 @@ static void hash_entries(struct school_entries entries[SCHOOLS], uint8_t hash[SH
 static int check_origin(const struct journal_reader *reader, struct fill *fill, struct error *err)
 {
     struct school_entries entries[SCHOOLS];
-    struct fill_origin own = fill->origin; /* The same build has the same format. */
+    struct fill_origin own = fill->origin; /* If the build is the same, `format` is kept. */
     open_entries(entries, reader->views, reader->journal, fill->school, fill->upto);
     hash_entries(entries, own.entries);
     hash_build(own.build);
@@ -102,8 +102,8 @@ static int check_origin(const struct journal_reader *reader, struct fill *fill, 
         : STATUS_OK;
 }
 
-/* Whether the views have reached this index only after the reader began. A new transaction takes a
- * lock that reads of diaries need too, so this function begins one only as its last step. */
+/* Whether the views have reached this index, but only after the reader's transaction began. A new
+ * transaction takes a lock that reads of diaries need too, so cheaper checks come first. */
 static bool is_ahead(const struct journal_reader *reader, uint64_t index)
 {
     struct journal *journal = reader->journal;

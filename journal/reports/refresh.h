@@ -26,7 +26,7 @@ enum { REFRESH_PIECE_ENTRIES = 4000 };
 
 enum refresh_result {
     REFRESH_COMPLETE, /* The tables have all that the reader has. */
-    REFRESH_PARTIAL,  /* Call again, with a new reader: the tables may be ahead of this one. */
+    REFRESH_PARTIAL,  /* Call again with a new reader: the tables may be newer than this reader. */
     REFRESH_UNUSABLE, /* The tables are damaged, or of another origin: delete them. */
 };
 

@@ -138,7 +138,7 @@ static int use_tables(struct reading *reading, struct table_file *file, struct q
         result = status == STATUS_CORRUPT ? REFRESH_UNUSABLE : result;
     }
     if (status == STATUS_FULL && result != REFRESH_COMPLETE && !table_file_discard(file)) {
-        return STATUS_OK; /* The disk space is freed when the other calls have ended. */
+        return STATUS_OK; /* Other calls still use the tables. Space is freed when they end. */
     }
     if (result == REFRESH_UNUSABLE && !query->has_discarded) {
         query->has_discarded = query->is_filling = table_file_discard(file);
@@ -179,7 +179,8 @@ struct querying {
     struct query_answer *answer;
 };
 
-/* *size is that of the largest part. But a portal joins the parts, and accepts only 8 full ones. */
+/* Runs the query. *size becomes the size of the answer's largest message, or 1/8 of all if that is
+ * more: a portal joins the messages, and accepts only as much as 8 full ones. */
 static int query_once(const struct journal_reader *reader, void *arg, size_t *size)
 {
     enum { JOINED_PARTS = 8 };
@@ -198,7 +199,7 @@ static int query_once(const struct journal_reader *reader, void *arg, size_t *si
     return status;
 }
 
-/* Only the answer has shortened texts. The tables stay whole. */
+/* Runs the query, with shorter texts if the answer is too large. The tables keep whole texts. */
 static int answer_query(
     void *answer, const char *path, struct reading *reading, struct query *query)
 {

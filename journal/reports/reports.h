@@ -28,11 +28,11 @@ int reports_check_school(struct reading *reading);
 /* Runs queries on the complete tables at `path`, and returns as query_run() does. */
 typedef int (*reports_use_cb)(
     void *arg, const char *path, struct reading *reading, struct query *query);
-/* Does what reports_run() does after its checks, in the school of reading->source. If it returns
- * STATUS_OK although `use` has not, call it again. Check source_status() afterwards. */
+/* Updates the tables of reading->source's school and calls `use`, as reports_run() does after its
+ * checks. STATUS_OK without a successful `use`: call again. Check source_status() afterwards. */
 int reports_use_tables(struct reading *reading, struct query *query, reports_use_cb use, void *arg);
 
-/* Reads one more piece after the caller has stopped waiting. Returns true if more is left. */
+/* Adds more entries to the tables after a report's caller has left. True: more are left. */
 bool reports_fill_piece(const struct journal_reader *reader, uint64_t school, uint64_t disk_budget);
 
 #endif

@@ -5,7 +5,7 @@
 #include "journal/reports/table_files.h"
 #include "storage/crash_note.h"
 
-/* Skips ids under which entries were only refused, and schools whose filling is refused. */
+/* Finds the next school to fill. Skips unregistered ids, and schools that a crash note excludes. */
 static bool next_school(const struct journal_reader *reader, bool has_room, uint64_t *school)
 {
     struct arena arena;
@@ -24,7 +24,8 @@ static bool next_school(const struct journal_reader *reader, bool has_room, uint
     return is_found;
 }
 
-/* Returns 0 if all tables were begun this night or just before. Times far ahead count as old. */
+/* Returns the school with the oldest tables, or 0 if all were begun this night or just before. A
+ * time far in the future counts as old. */
 static uint64_t find_oldest(const struct journal_reader *reader, bool has_room)
 {
     uint64_t oldest = 0;
@@ -40,7 +41,7 @@ static uint64_t find_oldest(const struct journal_reader *reader, bool has_room)
     return oldest;
 }
 
-/* Finds tables of an unknown age, or whose renewal was interrupted by a stop. It uses no clock. */
+/* Returns a school whose tables have no known age or an unfinished renewal, or 0. Uses no clock. */
 static uint64_t find_inherited(const struct journal_reader *reader)
 {
     const char *directory = reader->journal->views.path;
@@ -68,8 +69,8 @@ static bool take_next(
     table_files_evict(directory, rounds->disk_budget, reader->now_ms);
     const bool has_room = table_files_have_room(directory, rounds->disk_budget);
     rounds->has_discarded = false;
-    /* A fill that has crashed the node waits for the night. A kill for lack of memory leaves no
-     * crash note, so otherwise the fill would crash the node at each start. */
+    /* A school whose fill never ended ("busy") waits for the night. Otherwise it could crash the
+     * node at each start, because a kill for lack of memory leaves no crash note. */
     while (!rounds->is_first_done && next_school(reader, has_room, &rounds->school)) {
         if (!table_file_is_busy(directory, rounds->school)) {
             return true;
@@ -107,7 +108,7 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
         has_more = !table_file_replace(&file);
     } else if (status == STATUS_FULL || result == REFRESH_UNUSABLE ||
         (is_new && status != STATUS_OK)) {
-        /* The disk may lack room for both old and new tables. The old must not stay for ever. */
+        /* Delete the old tables too: they must be renewed even if both do not fit on the disk. */
         has_more = table_file_discard(&file) && (is_new || status != STATUS_FULL) &&
             !rounds->has_discarded;
         rounds->has_discarded = true;

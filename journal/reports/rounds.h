@@ -15,7 +15,7 @@
 
 #include "journal/model/source.h"
 
-/* The share of a thread's time for this work. The larger is for a first round on flushed views. */
+/* Percent of a thread's time for filling. FIRST: the first pass after a start, on flushed views. */
 enum { ROUNDS_NIGHT_PERCENT = 10, ROUNDS_FIRST_PERCENT = 50 };
 
 /* Before the first use, set disk_budget, and zero the other fields. */
@@ -27,8 +27,8 @@ struct report_rounds {
     uint64_t failed_school; /* The last school whose fill has failed. The caller may clear it. */
 };
 
-/* Does one piece of work. False: there is nothing to do now. A school that fails is left to the
- * next night, or to its next report, which shows the reason. */
+/* Fills one piece of a school's tables. False: there is nothing to do now. After a failure the
+ * school is tried again the next night, or at its next report, which shows the reason. */
 bool rounds_step(struct report_rounds *rounds, const struct journal_reader *reader, bool is_night);
 
 /* Returns how long to pause after a step that took took_ms. */

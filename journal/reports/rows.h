@@ -15,9 +15,9 @@ struct row_head {
     uint64_t actor;
     const char *acted_as;
     const char *timeliness;
-    int64_t due;                   /* 0: none. */
-    int64_t replaces;              /* 0: nothing. */
-    const char *correction_reason; /* NULL: none. */
+    int64_t due;                   /* The event's time limit. 0: it has none. */
+    int64_t replaces;              /* The id of the row that this event corrects. 0: none. */
+    const char *correction_reason; /* The name of the reason's enum value. NULL: no reason. */
     uint32_t correction_reason_part;
 };
 
@@ -33,7 +33,8 @@ struct rows {
 /* Each returns an SQLite result code, SQLITE_OK when all is written. */
 int rows_add(const struct rows *rows, struct schema_table *table, const struct row_head *head,
     const ProtobufCMessage *message);
-/* Copies a row with its lists as a row of head's event. Only the day and the fields are kept. */
+/* Copies row `id` and its lists. The copy takes the common columns from `head`, except that it
+ * keeps the day, and that `replaces` becomes `id`. */
 int rows_copy(const struct rows *rows, const struct schema_table *table, int64_t id,
     const struct row_head *head);
 /* Marks the row as retired by the event `gone`. Does nothing if it is retired already. */

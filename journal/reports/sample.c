@@ -11,7 +11,8 @@
 
 enum { DAYS_IN_YEAR = 365 };
 
-/* Works are always filled, because a voided lesson finds the marks of its works through them. */
+/* The event kinds that are filled only for the sample's months. Works are always filled, because
+ * the void of a lesson finds marks through them. */
 static const struct {
     uint32_t kind;
     const char *name;
@@ -50,7 +51,6 @@ int64_t sample_day_number(const struct record *record)
     return entry_recorded_at(record->payload) / MS_IN_DAY;
 }
 
-/* Returns the day number of the school's entry at this position. */
 static int64_t day_number_at(
     const struct journal_reader *reader, struct school_entries *entries, uint64_t position)
 {

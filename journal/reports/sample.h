@@ -29,7 +29,7 @@ bool sample_has_day(const struct sample *sample, uint32_t day);
 
 /* Whether events of this kind are filled only for the months of the sample. */
 bool sample_has_kind(uint32_t kind);
-/* Returns the table's kind of event, if it is filled only for the sample's months, or else NULL. */
+/* Returns the name of the table's event kind if only the sample's months have it, or else NULL. */
 const char *sample_kind_of_table(const char *table);
 
 #endif

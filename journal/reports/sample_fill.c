@@ -66,8 +66,8 @@ static bool needs_event(const struct sample_fill *s, struct bytes event)
     return !is_sampled || sample_has_day(s->fill->sample, day) || day <= s->signed_day;
 }
 
-/* The tables count months in the school's time, which is less than a day from UTC. An event of
- * level 1 may take another one out of force without naming it. */
+/* The day before and the day after are tested too, because months are in the school's time zone.
+ * Entries of feature level 1 are always needed: they may replace an event without naming it. */
 bool sample_fill_needs(const struct sample_fill *sampling, const struct record *record)
 {
     const struct sample *sample = sampling->fill->sample;
@@ -89,7 +89,6 @@ bool sample_fill_needs(const struct sample_fill *sampling, const struct record *
 
 /* ---- the entries that a later one needs ---- */
 
-/* The accepted entry that is being added. */
 struct adding {
     struct sample_fill *sampling;
     uint64_t index;
@@ -123,8 +122,8 @@ static void add_earlier(struct adding *a, uint64_t index)
     }
 }
 
-/* The register needs the lessons of these events, and all that the current entry retires in them.
- * The lesson of a work was added with the work, because works are never left out. */
+/* Adds the earlier entries that the register of corrections needs: the lessons of these events, and
+ * all that the current entry replaces or voids in them. A work's lesson came with the work. */
 static void add_lessons(struct adding *a, const Zhurnal__V1__Draft *draft)
 {
     uint64_t done = 0;

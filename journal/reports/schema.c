@@ -301,7 +301,7 @@ char *schema_sql(const struct schema *schema)
         "CREATE TABLE entry (entry INTEGER PRIMARY KEY, entry_id BLOB, recorded INTEGER, "
         "recorded_at_ms INTEGER, actor INTEGER, acted_as TEXT, on_behalf_of INTEGER, "
         "principal TEXT, outcome TEXT, rule TEXT, level INTEGER, "
-        /* The ClockReset after this entry, if the entry has a later time. */
+        /* The later ClockReset that showed this entry's time to be ahead, if there is one. */
         "clock_reset INTEGER);\n"
         "CREATE INDEX entry_by_id ON entry (entry_id) WHERE outcome = 'ACCEPTED';\n"
         /* upto: the last index of the log that was read, whether or not it was the school's.

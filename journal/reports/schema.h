@@ -36,10 +36,10 @@ enum {
 enum { SCHEMA_COMMON_COUNT = 11 };
 
 struct schema_table {
-    char name[SCHEMA_NAME_SIZE];            /* The name without the suffix _all. */
-    uint32_t kind;                          /* Field of zhurnal.v1.Event; 0: a list. */
+    char name[SCHEMA_NAME_SIZE]; /* The name without the suffix _all. */
+    uint32_t kind; /* The event's field number in zhurnal.v1.Event. 0: a repeated field's table. */
     const ProtobufCMessageDescriptor *type; /* NULL: a list of scalars. */
-    const ProtobufCFieldDescriptor *list;   /* The repeated field; NULL: a kind. */
+    const ProtobufCFieldDescriptor *list;   /* Its repeated field. NULL: an event's table. */
     struct schema_table *lists[SCHEMA_LISTS_MAX];
     unsigned list_count;
     unsigned columns; /* The number of columns, without the common ones. */
@@ -53,7 +53,7 @@ struct schema {
     struct arena arena;
 };
 
-/* STATUS_OK or STATUS_NO_MEMORY. */
+/* Builds the descriptions of all tables. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int schema_init(struct schema *schema);
 void schema_deinit(struct schema *schema);
 

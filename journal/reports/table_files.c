@@ -18,7 +18,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Older releases delete all files with this prefix at their start. */
+/* All file names begin with this prefix. Older releases delete such files when they start. */
 #define PREFIX "reports-"
 #define USE    "-use"
 #define MADE   "-made"
@@ -118,7 +118,7 @@ int64_t table_file_made_ms(const char *directory, uint64_t school)
     return is_read ? (int64_t)get_u64_le(bytes) : 0;
 }
 
-/* No flush is needed: if the time is lost, the tables are only refilled sooner. */
+/* Saves when the tables were begun. No flush: if the time is lost, they are only renewed sooner. */
 static void note_made(const char *directory, uint64_t school, int64_t now_ms)
 {
     uint8_t bytes[sizeof(uint64_t)];
@@ -177,8 +177,8 @@ static void delete_database(const char *database)
     (void)directory_sync_parent(database);
 }
 
-/* SQLite removes the WAL file when it has flushed all of it into the database. So new tables that
- * still have one are not whole without it. */
+/* Deletes the tables unless they are in use. With takes_new the new tables replace them, but not if
+ * those still have a WAL file: SQLite then has not copied all of it into the database. */
 static bool delete_if_unused(const struct table_file *file, bool takes_new)
 {
     char wal[DIRECTORY_PATH_SIZE];
@@ -195,7 +195,7 @@ static bool delete_if_unused(const struct table_file *file, bool takes_new)
 
 static bool delete_soon(const struct table_file *file, bool takes_new)
 {
-    (void)flock(file->lock, LOCK_UN); /* Two that found damage must not wait for each other. */
+    (void)flock(file->lock, LOCK_UN); /* Two threads that delete must not wait for each other. */
     for (int i = 0; i < DISCARD_TRIES; i++) {
         if (delete_if_unused(file, takes_new)) {
             return true;
@@ -220,7 +220,7 @@ bool table_file_begin_new(
 {
     delete_database(file->new_path);
     note_made(directory, school, now_ms);
-    /* If the time is not noted, the same tables would be renewed again and again. */
+    /* Go on only if the time was saved. Otherwise the same tables would be renewed for ever. */
     const int fd = table_file_made_ms(directory, school) == now_ms
         ? open_beside(directory, school, NEW, O_WRONLY | O_CREAT | O_EXCL)
         : -1;
@@ -279,7 +279,7 @@ static struct survey survey_files(DIR *directory, int64_t now_ms)
     return survey;
 }
 
-/* The log needs the disk more than the tables do. */
+/* Whether tables of this size are within the budget, and leave enough disk space for the log. */
 static bool fits(DIR *directory, uint64_t bytes, uint64_t budget)
 {
     return (budget == 0 || bytes <= budget) &&

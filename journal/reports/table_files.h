@@ -42,7 +42,7 @@ bool table_file_is_busy(const char *directory, uint64_t school);
 bool table_file_exists(const char *directory, uint64_t school);
 /* Returns when the tables were last begun, even if they were deleted since. 0: it is not known. */
 int64_t table_file_made_ms(const char *directory, uint64_t school);
-/* Tables whose age is forgotten still answer, and are renewed soon (rounds.h). */
+/* These forget when the tables were begun. Such tables still answer, and are renewed soon. */
 void table_file_forget_made(const char *directory, uint64_t school);
 void table_files_forget_made(const char *directory);
 

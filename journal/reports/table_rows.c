@@ -14,22 +14,22 @@
 #define DAY_IN_SAMPLE      "day / 100 IN (?2, ?3)"
 #define RECORDED_IN_SAMPLE "recorded / 100000000 IN (?2, ?3)"
 #define EVENT_IN_SAMPLE    DAY_IN_SAMPLE " OR " RECORDED_IN_SAMPLE
-/* These say whether the register of corrections needs a row: see sql/sample_needed.sql. */
+/* SQL conditions for rows that the register of corrections needs (sql/sample_needed.sql). */
 #define EVENT_IS_NEEDED "id IN (SELECT id FROM needed)"
 #define ENTRY_IS_AHEAD  "clock_reset IS NOT NULL AND outcome = 'ACCEPTED'"
 #define ENTRY_IS_NEEDED "entry IN (SELECT entry FROM needed_entry)"
 
-/* The tables that are not simply read whole, in addition to those of the kinds in sample.h. */
+/* Tables that need their own query or filter. Tables of the event kinds in sample.h do too. */
 static const struct {
     const char *name;
-    const char *query;     /* NULL: the table as it is. */
-    const char *in_sample; /* NULL: all rows. */
+    const char *query;     /* The SELECT that gives the rows. NULL: the table as it is. */
+    const char *in_sample; /* The SQL condition for rows of the sample. NULL: all rows. */
 } special[] = {
     {"entry", NULL, RECORDED_IN_SAMPLE " OR " ENTRY_IS_NEEDED " OR " ENTRY_IS_AHEAD},
     {"planned", NULL, DAY_IN_SAMPLE},
     {"renamed", "SELECT event, place, item, was FROM renamed",
         "event >> 10 IN (SELECT entry FROM entry WHERE " RECORDED_IN_SAMPLE ")"},
-    /* Each fill adds its own rows, so only the sums are the same everywhere. */
+    /* Each update of the tables adds its own rows, so only their sums are equal on all nodes. */
     {"event_count",
         "SELECT day, actor, timeliness, at_midnight, sum(events) AS events, min(first_id) AS "
         "first_id, max(last_id) AS last_id FROM event_count GROUP BY 1, 2, 3, 4",
@@ -40,8 +40,8 @@ static const struct {
         NULL},
 };
 
-/* `filled` names the build, and the statistics follow from the steps of the fill. A sample also has
- * the table `found` of sql/sample_needed.sql. */
+/* Lists the tables to compare. `filled` and SQLite's statistics are left out: they depend on the
+ * build and on the steps of filling. A sample adds the table `found` of sql/sample_needed.sql. */
 static const char table_names[] =
     "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('filled', "
     "'sqlite_stat1', 'sqlite_stat4') UNION SELECT 'sqlite_schema' "
@@ -51,9 +51,9 @@ struct walk {
     struct row_piece *piece;
     sqlite3 *db;
     bool checks_indexes;
-    bool has_needed;     /* sql/sample_needed.sql has run. */
-    int result;          /* The first failure of SQLite. */
-    struct buffer value; /* The value of the current row. */
+    bool has_needed; /* sql/sample_needed.sql has run. */
+    int result;      /* The first failure of SQLite. */
+    struct buffer value;
 };
 
 /* ---- cells ---- */
@@ -148,7 +148,7 @@ static void check_indexes(struct walk *walk, const char *table)
     (void)sqlite3_finalize(check);
 }
 
-/* The rows of one key stay in one piece, because the next piece begins at a key. */
+/* Adds rows until the piece is full. It never splits a key, as the next piece begins at a key. */
 static void add_rows(struct walk *walk, const char *table, sqlite3_stmt *rows)
 {
     const int columns = sqlite3_column_count(rows);
@@ -242,8 +242,8 @@ static int begin_sample(sqlite3 *db)
     return result == SQLITE_OK ? sqlite3_exec(db, empty_sets, NULL, NULL, NULL) : result;
 }
 
-/* The script fails if a forger has dropped a table. Its set then stays empty, so that the rows can
- * still be read, and show the difference. */
+/* Runs a script that collects ids. It fails if a forger has dropped a table. That is ignored, so
+ * that the other rows can still be read, and show the difference. */
 static void fill_set(struct walk *walk, const char *script)
 {
     if (walk->result == SQLITE_OK) {
@@ -269,7 +269,7 @@ static void find_needed(struct walk *walk, const char *table)
 static void read_tables(struct walk *walk)
 {
     struct row_piece *piece = walk->piece;
-    /* All is read in one snapshot, which ends when the file is closed. */
+    /* One transaction gives a consistent view of all tables. It ends when the file is closed. */
     walk->result = sqlite3_exec(walk->db, "BEGIN", NULL, NULL, NULL);
     if (walk->result == SQLITE_OK && piece->choice->n_months > 0) {
         walk->result = begin_sample(walk->db);

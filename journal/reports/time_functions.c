@@ -12,7 +12,7 @@ enum { KEPT_BYTES = 2 << 20 };
  * comes after those that have one. */
 enum { FIELD_BITS = 15, FIELD_MAX = (1 << FIELD_BITS) - 1, NO_BELL = FIELD_MAX };
 
-/* Older feature levels accepted any number for a slot or a minute. */
+/* Appends a bit field, capped because older feature levels accepted any slot or minute. */
 static int64_t append(int64_t number, uint32_t field)
 {
     return number << FIELD_BITS | (field < FIELD_MAX ? field : FIELD_MAX);
@@ -110,7 +110,7 @@ struct hour {
 
 /* The state of the window function is_hour(), for the lessons of one teacher, day and kind. */
 struct hours {
-    struct hour *at; /* The lessons so far that are an hour of their own. */
+    struct hour *at; /* The lessons so far that each count as a separate paid hour. */
     size_t count;
     bool is_last_an_hour;
 };
@@ -122,7 +122,8 @@ static void on_level_of_families(sqlite3_context *context, int count, sqlite3_va
     sqlite3_result_int(context, LEVEL_OF_FAMILIES);
 }
 
-/* Lessons from below feature level 13 were paid by their slots, and must lose no paid hour. */
+/* Whether two lessons count as one paid hour. Lessons recorded below feature level 13 were paid by
+ * slot number, so for them the slots must be equal too. */
 static bool is_one_hour(struct hour a, struct hour b)
 {
     return (a.time.slot == b.time.slot || (a.is_new && b.is_new)) &&
@@ -170,7 +171,7 @@ static void on_hour_final(sqlite3_context *context)
     sqlite3_free(hours != NULL ? hours->at : NULL);
 }
 
-/* SQLite demands this function, but no row leaves a window that begins with the first one. */
+/* SQLite demands this callback for rows that leave the window. With is_hour() none may leave. */
 static void on_hour_inverse(sqlite3_context *context, int count, sqlite3_value **values)
 {
     (void)count;

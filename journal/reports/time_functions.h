@@ -17,7 +17,7 @@ struct time_functions {
 
 /* `times` outlives the connection, and must not be moved. Returns an SQLite result code. */
 int time_functions_add(sqlite3 *db, struct time_functions *times, struct source *of_query);
-/* The struct may also be still zeroed. */
+/* It is safe to call this on a struct that is still all zeros. */
 void time_functions_deinit(struct time_functions *times);
 
 #endif

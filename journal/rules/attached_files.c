@@ -2,13 +2,13 @@
 
 #include "journal/files/file_rows.h"
 
-/* A block hides a file together with its name, so the name must be a part. */
+/* The file's name must be a personal text (name_part), so that it can be hidden with the file. */
 static bool is_well_formed(const Zhurnal__V1__Attachment *file)
 {
     return file->sha256.len == SHA256_SIZE && file->name[0] == '\0' && file->name_part != 0;
 }
 
-/* The answer is the same whether or not somebody else has uploaded these bytes. */
+/* Whether the actor has uploaded the file. It does not reveal whether somebody else has. */
 static bool is_uploaded(struct validation *j, const Zhurnal__V1__Attachment *file)
 {
     const struct file_state state = file_rows_state(j->facts, file->sha256.data);

@@ -7,8 +7,8 @@
 
 enum { ATTACHED_FILES_MAX = 4 };
 
-/* Refuses the entry and returns false if there are too many files, a file's name is not in a
- * personal part, or the actor has not uploaded one of the files. */
+/* Refuses the entry and returns false if there are too many files, a file's name is not stored as a
+ * personal text, or the actor has not uploaded one of the files. */
 bool attached_files_check(
     struct validation *j, Zhurnal__V1__Attachment *const *files, size_t count);
 

@@ -8,7 +8,6 @@
 
 /* Returns the SchoolClosed in force, or NULL. Its day is the last one with lessons. */
 const struct fact *closing_find(struct facts *facts);
-/* Whether the school has closed before this day. */
 bool closing_is_before(struct facts *facts, uint32_t day);
 /* Refuses the entry and returns false if the school has closed before this day. */
 bool closing_check_day(struct validation *j, uint32_t day);

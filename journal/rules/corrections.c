@@ -5,7 +5,6 @@
 
 /* ---- what is corrected ---- */
 
-/* A derive_cb that keeps the first fact. */
 static void keep_first(void *arg, const struct fact *fact)
 {
     struct fact *first = arg;
@@ -68,7 +67,7 @@ static bool has_reason(const Zhurnal__V1__Event *event)
                                                   : event->correction_reason != 0;
 }
 
-/* on_behalf_of must name the author. Few front ends know him, so from level 8 on it may be 0. */
+/* Whether on_behalf_of names the author. Few front ends know him, so from level 8 on 0 will do. */
 static bool speaks_for_author(const struct validation *j)
 {
     uint64_t person = j->entry->draft->actor->on_behalf_of;

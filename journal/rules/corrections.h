@@ -12,9 +12,9 @@
  * force, is no longer in force, or is about something else. named: its first fact. */
 bool corrections_check(struct validation *j, const struct fact *named);
 
-/* For entries that belong to their author: only he may change them, or the page's current teacher
- * on his behalf. is_late: the time limit has passed, and a reason is needed. The verdict says
- * nothing about time. */
+/* Checks a change of what belongs to its author. Only he may change it, or the page's current
+ * teacher (holds_page) on his behalf. is_late: the time limit has passed, so a reason is needed.
+ * The event's timeliness is set to NA. */
 bool corrections_may_change(struct validation *j, bool holds_page, bool is_late);
 
 #endif

@@ -47,9 +47,9 @@ int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms)
     return (int32_t)(zone_at(facts, at_ms).offset_ms / MS_IN_MINUTE);
 }
 
-/* Whether days and limits use only the time zone of at_ms. They do until the school records a zone
- * at level 12. A read call does not know the level of an earlier moment, and with this test it
- * still agrees with the verdicts. */
+/* Whether days and time limits ignore earlier time zones, and use only the zone of at_ms. That
+ * holds until the school records a zone at feature level 12. The test uses facts, not the level,
+ * because a read call does not know an earlier moment's level, and must agree with the verdicts. */
 static bool goes_by_one_zone(struct facts *facts, int64_t at_ms)
 {
     if (facts->until_level_11) {
@@ -69,8 +69,8 @@ static int64_t day_number_at(int64_t local_ms)
     return local_ms / MS_IN_DAY - (local_ms % MS_IN_DAY < 0);
 }
 
-/* Returns the latest day that the school's clocks have shown. If a day came back with a new time
- * zone, it would reopen what has ended with that day, such as an unlock. */
+/* Returns the latest day that the school's clocks have shown, so the day never goes back when the
+ * time zone changes. Otherwise what ended with a day, such as an unlock, would apply again. */
 uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms)
 {
     const bool looks_back = at_ms > 0 && !goes_by_one_zone(facts, at_ms);

@@ -22,8 +22,8 @@ struct deadline_question {
         day; /* The day that the limit counts from: the lesson's, or of a period the last one. */
     uint64_t page, author; /* An extension of the limit may be for this page or this author. */
     int64_t recorded_at_ms;
-    /* When the newest of the writer's right, the page and the pupil's enrolment was recorded; 0:
-     * long ago. */
+    /* Since when the event could be recorded: the latest of the times at which the writer's right,
+     * the page and the pupil's enrolment were recorded. 0: long ago. */
     int64_t possible_since_ms;
 };
 
@@ -35,7 +35,7 @@ void deadlines_validate(
 int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms);
 /* The school's day at that moment. */
 uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms);
-/* The policy of that day, with the regulation's defaults for the values that are 0. */
+/* The school's own time limits on one day. Values that it left 0 get the regulation's defaults. */
 struct deadlines_policy {
     uint32_t day_end_minutes, next_day_minutes, checking_days, composition_days, refuse_after_days,
         marks_minimum;

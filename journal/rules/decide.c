@@ -44,7 +44,7 @@ static uint32_t kind_of(struct bytes event)
     return kinds == 1 ? kind : 0;
 }
 
-/* A draft in plain form has no bytes that were not decoded, so the decoded kinds are enough. */
+/* For a draft in plain form (proto/codec/decode.h): all was decoded, so kind_case is enough. */
 static bool plain_kinds_are_known(struct decision *decision)
 {
     for (size_t i = 0; i < decision->draft->n_events; i++) {
@@ -100,8 +100,8 @@ static bool is_about_files(const Zhurnal__V1__Draft *draft)
     return is;
 }
 
-/* A node records only new members, clock skew and signed settings; and in a school its files. Below
- * level 10 signed settings and files are decoded as events without a kind. */
+/* A node may record only new members, clock skew and signed cluster settings, and in a school only
+ * events about files. Below level 10, settings and files decode as events without a kind. */
 static bool node_may(struct decision *decision)
 {
     if (decision->draft->school != 0) {
@@ -141,7 +141,7 @@ bool decide_may_write(const Zhurnal__V1__Draft *draft, const Zhurnal__V1__Princi
     return principal_may(&decision);
 }
 
-/* FeatureLevelRaised and ClockReset change how all later entries are validated. */
+/* Checks a FeatureLevelRaised or ClockReset. Both change how all later entries are validated. */
 static bool turning_point_may(struct decision *decision, size_t k)
 {
     const Zhurnal__V1__Event *event = decision->draft->events[k - 1];
@@ -192,7 +192,6 @@ static bool events_may(struct decision *decision)
     return true;
 }
 
-/* Returns false if the entry id was recorded before. */
 static bool is_first(struct decision *decision)
 {
     if (decision->state->first_index == 0) {

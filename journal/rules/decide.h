@@ -15,9 +15,10 @@
 /* What decide() needs to know beside the entry itself. */
 struct decide_state {
     uint32_t level;
-    uint64_t first_index; /* The first entry under this id in the school; 0: none. */
-    bool is_plain; /* The draft is known to be in plain form (proto/codec/decode.h). It saves time.
-                    */
+    uint64_t first_index; /* The index of the school's first entry with this entry id; 0: none. */
+    /* The draft is known to be in plain form (proto/codec/decode.h): every field is known and
+     * occurs once. That allows a faster check. */
+    bool is_plain;
     bool same_draft; /* The entry at first_index has the same bytes in its draft. */
 };
 
@@ -26,7 +27,7 @@ bool decide_may_write(const Zhurnal__V1__Draft *draft, const Zhurnal__V1__Princi
     struct verdict *verdict);
 
 /* Fills in the verdict, except for its school, school_index and school_chain. verdict->events is in
- * the arena. STATUS_OK or the arena's. */
+ * the arena. Returns STATUS_OK, or the arena's status if it has failed. */
 int decide(const struct decide_state *state, struct bytes slice, const Zhurnal__V1__Draft *draft,
     const Zhurnal__V1__Principal *principal, struct arena *arena, struct verdict *verdict);
 

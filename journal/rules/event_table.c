@@ -115,7 +115,7 @@ void event_table_derive(struct facts *facts, const struct fact *head,
     if (row->derive == NULL) {
         return;
     }
-    struct derivation d; /* An initializer would clear the fact once more. */
+    struct derivation d; /* No initializer: it would zero d.fact, which is cleared later anyway. */
     d.facts = facts;
     d.event = event;
     d.target = target;
@@ -136,7 +136,7 @@ enum event_tie event_table_tie(const struct fact *fact)
 size_t event_table_persons(struct fact *fact, uint64_t *fields[EVENT_PERSONS_MAX])
 {
     const struct event_row *row = event_table_find(fact->kind);
-    /* The first levels let a class have the id of a person. */
+    /* A page's owner counts only if it is a pupil: early levels let a class have a person's id. */
     if (row == NULL || row->persons.first == 0 ||
         (fact->kind == KIND(PAGE_OPENED) &&
             fact->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL)) {

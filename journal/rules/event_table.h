@@ -36,12 +36,11 @@ enum event_by {
     BY_HEADS = BY_HEAD | BY_DEPUTY,
     BY_TEACHER = BY_SUBJECT_TEACHER | BY_SUBSTITUTE,
     BY_STAFF = BY_HEADS | BY_SUBJECT_TEACHER | BY_CLASS_TEACHER,
-    BY_OFFICE = BY_HEADS | BY_SECRETARY, /* They keep the class lists and orders. */
+    BY_OFFICE = BY_HEADS | BY_SECRETARY, /* The staff who keep class lists and formal orders. */
     BY_FAMILY = BY_PUPIL | BY_GUARDIAN,
     BY_ALL_WHO_RECORD = BY_STAFF | BY_SUBSTITUTE | BY_SECRETARY,
 };
 
-/* Whether the zhurnal.v1.Role is that of a pupil or a guardian. */
 static inline bool event_table_is_family(uint32_t role)
 {
     return role == ZHURNAL__V1__ROLE__ROLE_PUPIL || role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN;
@@ -52,37 +51,38 @@ enum event_limit {
     LIMIT_NONE,
     LIMIT_LESSON_DAY, /* The end of the lesson's day; with grace until 12:00 of the next one. */
     LIMIT_NEXT_DAY,   /* 12:00 of the day after the lesson's. */
-    LIMIT_MARK,   /* Of a lesson: LIMIT_LESSON_DAY; of a written work: the end of the day on which
-                     checking ended. */
+    /* For a lesson's mark, LIMIT_LESSON_DAY. For a written work's mark, the end of the day on which
+     * checking ended. */
+    LIMIT_MARK,
     LIMIT_PERIOD, /* The end of the period's last day. */
     LIMIT_REMARK, /* The end of the day that the remark names. */
 };
 
 enum event_flag {
-    EVENT_IS_ACTION = 1 << 0, /* The event is an action: it cannot be corrected. */
+    EVENT_IS_ACTION = 1 << 0, /* The event cannot be corrected. */
     EVENT_IS_KEPT = 1 << 1,   /* The event can never be voided. */
     EVENT_ANY_WRITER_CORRECTS =
-        1 << 2,                   /* Corrected by whoever may record it, not by its author alone. */
-    EVENT_IS_OF_CLUSTER = 1 << 3, /* Recorded in school 0, and all others never there. */
+        1 << 2, /* Anybody who may record it may correct it, not only its author. */
+    EVENT_IS_OF_CLUSTER = 1 << 3, /* Only these events go to school 0, and they go nowhere else. */
     /* The law keeps final marks and movements of pupils for decades, and lessons for five years.
      * So they never share an entry. */
     EVENT_IS_LASTING = 1 << 4,
-    EVENT_IS_OF_LESSON = 1 << 5, /* It is kept as long as lessons, so never with a lasting one. */
+    EVENT_IS_OF_LESSON = 1 << 5, /* Kept five years; never in an entry with EVENT_IS_LASTING. */
     /* The event is stored only in the log. Its row has no `derive`, `stored_in` and `scope`. */
     EVENT_LEAVES_NO_FACT = 1 << 6,
-    /* No answer that quotes the event shows its personal parts, such as the hash of a password or
-     * the address of a subscription. A block treats them as contacts. */
+    /* No answer that quotes the event shows its personal texts, such as a password's hash or a
+     * subscription's address. When a person's texts are blocked, these count as contact data. */
     EVENT_HAS_SECRET_PARTS = 1 << 7,
-    /* The office may record it too, for days before the journal is kept here (rules/imports.h). */
+    /* The head, deputies or secretary may import it from a former journal (rules/imports.h). */
     EVENT_IS_IMPORTED = 1 << 8,
-    /* It comes after most marks or each sign-in, and no screen needs it. WatchChanges omits it. */
+    /* WatchChanges omits the event: it follows most marks or sign-ins, and no screen needs it. */
     EVENT_IS_UNWATCHED = 1 << 9,
-    /* The event changes only the answers about its own page and day, so a browser keeps others. */
+    /* The event changes only answers about its own page and day; other cached ones stay valid. */
     EVENT_IS_AT_LESSON = 1 << 10,
     /* From level 12 on the head and the deputies may void it, although they do not record it. */
     EVENT_HEADS_MAY_VOID = 1 << 11,
-    /* The next two mean "none", so that a test can distinguish that from a forgotten field. */
-    EVENT_HAS_NO_LIMIT = 1 << 12, /* From level 12 on a row has either this flag or a `limit`. */
+    /* The next two flags say "none" explicitly, so that a test can detect a forgotten field. */
+    EVENT_HAS_NO_LIMIT = 1 << 12, /* No time limit. From level 12 on, it or `limit` must be set. */
     EVENT_HAS_NO_FLAGS = 1 << 13,
     /* Below level 12 the head and the deputies may only import the event from a former journal. */
     EVENT_WAS_NOT_OF_HEADS = 1 << 14,
@@ -95,13 +95,13 @@ enum event_flag {
 
 /* What becomes of a fact when a person whom it names is merged into another one, or removed. */
 enum event_tie {
-    PERSONS_NONE = 1,   /* It names no pupil or guardian, and gives nobody an assignment. */
-    PERSONS_NAMED,      /* A merge gives the fact to the id that is kept. */
-    PERSONS_ORDER,      /* As PERSONS_NAMED, and a removal voids it: a name, an enrolment. */
-    PERSONS_RECORD,     /* As PERSONS_NAMED, and the person cannot be removed: a mark. */
-    PERSONS_UNMERGED,   /* It stays with the id that it names: a password, a block of texts. */
-    PERSONS_ASSIGNMENT, /* While it is in force, its person can be neither dropped nor removed. */
-    PERSONS_ROLE,       /* As PERSONS_ASSIGNMENT, but for ever: he may have written anywhere. */
+    PERSONS_NONE = 1, /* It names no pupil or guardian, and gives nobody an assignment. */
+    PERSONS_NAMED,    /* When two persons are merged, the fact goes to the id that is kept. */
+    PERSONS_ORDER,  /* As PERSONS_NAMED, and removing the person voids it. Example: an enrolment. */
+    PERSONS_RECORD, /* As PERSONS_NAMED, and the person cannot be removed. Example: a mark. */
+    PERSONS_UNMERGED,   /* A merge leaves it with the id that it names. Example: a password. */
+    PERSONS_ASSIGNMENT, /* While it is in force, its person cannot be merged away or removed. */
+    PERSONS_ROLE, /* As PERSONS_ASSIGNMENT, but for ever: the person may have written anywhere. */
 };
 
 enum { EVENT_PERSONS_MAX = 2 };
@@ -109,7 +109,7 @@ enum { EVENT_PERSONS_MAX = 2 };
 
 struct event_persons {
     uint8_t tie; /* enum event_tie. */
-    /* PERSON_AT() of the ids that a merge changes; 0: none. The first is whom the fact is about. */
+    /* Offsets of the fact's person ids that a merge changes; 0: none. The fact is about `first`. */
     uint8_t first, second;
 };
 
@@ -118,10 +118,10 @@ struct event_persons {
  * part. */
 enum event_texts {
     TEXTS_OF_NOBODY = 1,
-    TEXTS_OF_PERSON, /* The person in its field `pupil` or `person`, or else as TEXTS_OF_PAGE. */
+    TEXTS_OF_PERSON, /* The person in the event's `pupil` or `person`, or else as TEXTS_OF_PAGE. */
     TEXTS_OF_NAME,   /* As TEXTS_OF_PERSON, and the texts are that person's name. */
-    TEXTS_OF_PAGE,   /* The pupil whose own page has its `page`, `lesson`, `work` or `remark`. */
-    TEXTS_OF_TARGET, /* The person of the event that this one `refers_to`. */
+    TEXTS_OF_PAGE,   /* The pupil who owns the page of its `page`, `lesson`, `work` or `remark`. */
+    TEXTS_OF_TARGET, /* The person of the other event that event_row.refers_to gives. */
     TEXTS_OF_AUTHOR, /* The person who records the event. */
     TEXTS_OF_RECIPIENTS, /* The families that a message is for. */
 };
@@ -131,9 +131,9 @@ enum event_texts {
  */
 enum event_after_signing {
     SIGNED_HARMLESS = 1, /* It changes nothing that was signed. */
-    SIGNED_REFUSED,      /* Its rule refuses it until the page is unlocked. */
-    SIGNED_SHOWN,        /* It is accepted, and a page that it changes says so. */
-    SIGNED_REGISTERED,   /* It changes a result outside the page, and is in the register. */
+    SIGNED_REFUSED,      /* The validator refuses the event until the page is unlocked. */
+    SIGNED_SHOWN, /* The event is accepted, and the page shows that it changed after signing. */
+    SIGNED_REGISTERED, /* It changes a result outside the page, and is listed as a correction. */
 };
 
 /* What a fact is about. GetHistory and WatchChanges decide by it who may read the event
@@ -147,22 +147,22 @@ struct event_scope {
     uint64_t also_page, also_person;
     bool is_for_page; /* Every pupil of the page may know it: a topic, but not attendance. */
     /* The fact says more about the person than a name, a role or a class. WatchChanges notifies
-     * only the office, the class teacher and the family. */
+     * only the head, the deputies, the secretary, the class teacher and the family. */
     bool is_private;
-    bool is_message; /* Only its author and its recipients may know it. */
-    /* Only the head and its author may read it. WatchChanges uses the other fields. */
+    bool is_message; /* Only the fact's author and the message's recipients may know of it. */
+    /* Only the head and the fact's author may read it. Other fields say who is notified. */
     bool is_for_head;
-    /* WatchChanges notifies everybody, or each pupil of the page, even if they may not read it. */
+    /* WatchChanges notifies everybody, or the page's pupils, even if they may not read the fact. */
     bool is_heard_by_all, is_heard_by_page;
 };
 
 struct validation;
 
-/* tests/journal/test_event_table.c says which field a row lacks. */
+/* Describes one kind of event. tests/journal/test_event_table.c reports a forgotten field. */
 struct event_row {
     uint16_t kind;      /* Its field in zhurnal.v1.Event. */
     uint16_t level;     /* The first feature level that knows it. */
-    uint16_t gap_until; /* Levels above `level`, up to this one, refuse it. 0: none does. */
+    uint16_t gap_until; /* Feature levels from `level` + 1 to this one refuse the event. 0: none. */
     uint16_t by;        /* enum event_by. */
     uint32_t flags;     /* enum event_flag. */
     uint8_t limit;      /* enum event_limit. */
@@ -174,7 +174,7 @@ struct event_row {
     const char *shown_by;
     const char *needs;   /* What must be in the journal first; "" for nothing. */
     const char *meaning; /* One sentence, with the Russian term. */
-    const char *russian; /* What a refusal calls it in Russian. */
+    const char *russian; /* The event's Russian name, for the text of a refusal. */
 
     /* Checks the values, what the event refers to, who may write there, and time limits; it sets
      * j->result. To refuse, it returns validator_refuse(). The validator has checked `by` and
@@ -194,8 +194,8 @@ struct event_row {
     /* A correction keeps the day, the slot and the first row of the fact. This function compares
      * what else it must keep. An EVENT_IS_ACTION has none. */
     bool (*same_key)(const struct fact *a, const struct fact *b);
-    /* Whether the actor may void j->replaced; it refuses as a rule does. An EVENT_IS_KEPT has none.
-     * An EVENT_ANY_WRITER_CORRECTS needs none if everybody in `by` may. */
+    /* Whether the actor may void j->replaced; if not, it refuses the entry. NULL for EVENT_IS_KEPT,
+     * and may be NULL for EVENT_ANY_WRITER_CORRECTS if everybody in `by` may void. */
     bool (*may_void)(struct validation *j);
     /* Optional: whether other facts refer to this one, so that it cannot be voided. Without it, a
      * fact is referred to if a later fact in its first row `ends` it. */
@@ -247,7 +247,7 @@ size_t event_table_persons(struct fact *fact, uint64_t *fields[EVENT_PERSONS_MAX
 
 /* Lists the rows that store the fact. There are none if its ids are 0. */
 void event_table_rows(uint64_t school, const struct fact *fact, struct fact_rows *rows);
-/* Returns the facts in the first of those rows, which has all versions of the fact. */
+/* Returns the facts of the first row that stores this fact. That row has all its versions. */
 struct fact_list event_table_first_row(struct facts *facts, const struct fact *fact);
 
 /* Whether the fact may correct the other one: both have the same kind, day, ids and natural key,

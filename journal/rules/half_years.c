@@ -5,7 +5,7 @@
 #include "proto/short_names.h"
 #include "proto/words/quarters.h"
 
-/* Older levels must not read the row, because each row counts against the limit of an entry. */
+/* Empty below level 13, without a read: each row read counts against an entry's memory limit. */
 static struct fact_list list_of(struct facts *facts, uint64_t year)
 {
     const struct fact_list none = {0};

@@ -20,7 +20,7 @@ bool import_turns_check(struct validation *j)
     if (draft->last_load.len == 0) {
         return true;
     }
-    /* Otherwise anybody who may record something could stop the office's imports. */
+    /* Without this check, anybody who may write could make the school's running import fail. */
     if (draft->actor == NULL || (BY_OFFICE & 1U << draft->actor->role) == 0) {
         return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }

@@ -12,7 +12,7 @@
 /* Gives the id of the school's last accepted entry of an import; zeros if there is none. */
 void import_turns_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE]);
 
-/* Refuses an entry of an import that is outdated, or that is not by the office. */
+/* Refuses an import's entry that does not follow the last one, or is not by one of BY_OFFICE. */
 bool import_turns_check(struct validation *j);
 /* Call this for each accepted entry, before facts_write(). */
 void import_turns_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint64_t index);

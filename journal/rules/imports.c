@@ -9,8 +9,8 @@ uint32_t imports_kept_from(struct facts *facts)
     return started != NULL ? started->day : 0;
 }
 
-/* What the heads record for the former journal's days counts as an import, although they may now
- * record such an event anyway. The reason is that undoing an import voids only imported events. */
+/* Whether an event that the head or a deputy may record anyway counts as an import. It does for the
+ * days of the former journal, because undoing an import voids only imported events. */
 static bool still_is_import(struct validation *j, const struct event_row *row, uint32_t role)
 {
     return (row->flags & EVENT_WAS_NOT_OF_HEADS) != 0 && (role & BY_HEADS) != 0 &&
@@ -18,7 +18,7 @@ static bool still_is_import(struct validation *j, const struct event_row *row, u
         j->event->day < imports_kept_from(j->facts);
 }
 
-/* Below level 10 no school has a JournalStarted. */
+/* No test of the feature level is needed: below level 10 imports_kept_from() is always 0. */
 bool imports_are_open(struct validation *j, const struct event_row *row)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
@@ -43,7 +43,7 @@ bool imports_check(struct validation *j)
     return true;
 }
 
-/* A teacher may have corrected the topic of a lesson that the office copied. */
+/* Whether the lesson was imported, even if a teacher has corrected its topic since. */
 static bool was_imported(struct fact_list list, const struct fact *held)
 {
     for (const struct fact *fact = list.at; fact <= held; fact++) {

@@ -19,7 +19,8 @@ static inline bool imports_made(const struct fact *fact)
 
 /* Whether the actor can record events of this kind as imports, and in no other way. */
 bool imports_are_open(struct validation *j, const struct event_row *row);
-/* Checks the day of an import, or of its void, and what it replaces. Sets j->result. */
+/* Checks that an imported event is dated before the school began this journal, and that it corrects
+ * or voids only imported events. Sets j->result. */
 bool imports_check(struct validation *j);
 
 /* Whether a teacher has recorded a lesson on the page on one of these days. */

@@ -96,7 +96,7 @@ bool known_as_class_or_group(struct validation *j, uint64_t id)
 bool known_as_free(struct validation *j, uint64_t id)
 {
     if (j->level < LEVEL_OF_PRESENCE || j->replaced != NULL) {
-        return true; /* A correction keeps the id of its event. */
+        return true; /* A correction repeats the id that the corrected event has taken. */
     }
     bool is_taken = facts_newest(j->facts, ROW_PERSON, id, KIND(PERSON_REGISTERED)) != NULL ||
         known_as_class_or_group(j, id);
@@ -128,7 +128,7 @@ bool known_days(struct validation *j, uint32_t from_day, uint32_t to_day)
 
 bool known_as_employed(struct validation *j, uint64_t person, uint32_t from_day, uint32_t to_day)
 {
-    /* A dismissal by the school does not restrict the founder. */
+    /* No actor means the founder's certificate, which a dismissal by the school does not bind. */
     if (j->replaced != NULL || j->entry->draft->actor == NULL) {
         return true;
     }

@@ -6,14 +6,14 @@
 #include <zhurnal/v1/erasure.pb-c.h>
 
 enum {
-    LEGAL_WORKING_DAYS = 10, /* The limit to show data, or to erase what was recorded unlawfully. */
-    LEGAL_ERASURE_DAYS = 30, /* The limit to erase after the consent or the purpose has ended. */
+    LEGAL_WORKING_DAYS = 10,  /* Working days to show data, or to erase unlawfully recorded data. */
+    LEGAL_ERASURE_DAYS = 30,  /* The limit to erase after the consent or the purpose has ended. */
     LEGAL_CLEANING_DAYS = 18, /* Days that nodes and backups normally need after an erasure. */
 };
 
 struct legal_days {
     uint32_t due;         /* The last day for the answer, or for the end of the erasure. */
-    uint32_t erasure_due; /* The last day for the erasure record. 0: no erasure was requested. */
+    uint32_t erasure_due; /* The last day on which to order the erasure. 0: none was requested. */
 };
 
 /* The limits of a request that came on this day, which must exist.

@@ -24,8 +24,8 @@ bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day)
         (opened->year.first_day <= day && day <= opened->year.last_day);
 }
 
-/* Only the school's rows decide whether a place is open, so the result is valid until one
- * changes. */
+/* Gives the cached result of the checks for this page, day and slot. It depends only on the
+ * school's facts, so it is valid until one of them changes. */
 static bool find_place(
     const struct validation *j, uint64_t page, uint8_t slot, struct lesson_place *place)
 {
@@ -105,7 +105,8 @@ bool lessons_open(struct validation *j, uint64_t lesson, struct lesson_place *pl
     return true;
 }
 
-/* Marks and comments are corrected for the same pupil. No fact has the pupils of homework. */
+/* Whether the corrected event named this pupil. Marks and comments always did. For homework the
+ * answer is false, because no fact has its pupils. */
 static bool was_in_replaced(struct validation *j, uint64_t pupil)
 {
     if (j->replaced == NULL || j->replaced->kind != KIND(ATTENDANCE_TAKEN)) {
@@ -166,7 +167,7 @@ bool lessons_validate_time(
     struct validation *j, const struct lesson_place *place, enum event_limit limit, uint32_t day)
 {
     if (j->is_import) {
-        return true; /* No time limit applies, and imports_check() has checked who may change it. */
+        return true; /* Imports have no time limit, and imports_check() has checked the rest. */
     }
     const struct deadline_question question = {.limit = limit,
         .day = day,

@@ -11,14 +11,14 @@ struct lesson_place {
     uint64_t lesson;
     uint32_t day;
     uint8_t slot;
-    int64_t possible_since_ms; /* As in struct deadline_question. */
+    int64_t possible_since_ms; /* When it first became possible to record this; 0: long ago. */
     bool until_limit;          /* The writer's right ends with the time limit. */
     bool is_opened;            /* The page is signed off, but unlocked. */
 };
 
-/* A cache of the checks for the last event. The entry's next event is mostly of the same lesson. */
+/* Caches the last event's checks, because an entry's next event is usually of the same lesson. */
 struct lessons_found {
-    /* Each cached result is valid while facts.changes is this value less 1. 0: there is none. */
+    /* facts.changes + 1 when `place` and `limit` were cached; valid while equal. 0: not cached. */
     uint64_t place_changes, limit_changes;
     struct lesson_place place;
     struct deadline_question question;
@@ -44,11 +44,11 @@ bool lessons_validate_answer(struct validation *j, const struct lesson_place *pl
  * same time limit apply as for recording it. */
 bool lessons_may_void(struct validation *j, uint64_t lesson);
 
-/* The limits for the days of an AbsenceReported. It is stored in ROW_MESSAGES by the month of its
- * own day, so these limits also say which months a reader must search. */
+/* The limits for the days of an AbsenceReported. That event is stored in ROW_MESSAGES under the
+ * month of Event.day, so these limits also say which months a reader must search. */
 enum {
-    ABSENCES_BACK_DAYS = 31,  /* From its first day to the day of the event. */
-    ABSENCES_AHEAD_DAYS = 92, /* From the day of the event to its last day. */
+    ABSENCES_BACK_DAYS = 31,  /* The absence may begin this many days before Event.day. */
+    ABSENCES_AHEAD_DAYS = 92, /* The absence may end this many days after Event.day. */
 };
 
 #endif

@@ -52,8 +52,8 @@ static const struct fact *find_closing(struct validation *j, uint64_t page)
         : NULL;
 }
 
-/* A sign-off protects what teachers have recorded in this journal. It does not stop an import into
- * a period in which no teacher has recorded a lesson on the page. */
+/* Whether the sign-off blocks this event. It does, except for an import into a period in which no
+ * teacher has recorded a lesson on the page: it protects only what teachers recorded. */
 static bool binds(struct validation *j, uint64_t page, const struct fact *sign_off)
 {
     const struct fact *period =
@@ -62,7 +62,7 @@ static bool binds(struct validation *j, uint64_t page, const struct fact *sign_o
         imports_is_taught(j->facts, page, period->period.first_day, period->period.last_day);
 }
 
-/* If `day` is 0, only `period` counts. An unlock of the period `part` then opens it too. */
+/* Returns the lock of `day`, or of `period` if `day` is 0. Then an unlock of `part` counts too. */
 static enum lock find_lock(
     struct validation *j, uint64_t page, uint64_t period, uint64_t part, uint32_t day)
 {
@@ -70,7 +70,7 @@ static enum lock find_lock(
     enum lock lock = closing != NULL ? LOCK_SHUT : LOCK_NONE;
     FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, KIND(PAGE_SIGNED_OFF), KIND(UNLOCK_GRANTED)) {
         if (closing != NULL && fact->index < closing->index) {
-            continue; /* No unlock outlasts the year's end. */
+            continue; /* An unlock from before the closing of the year no longer counts. */
         }
         bool is_sign_off = fact->kind == KIND(PAGE_SIGNED_OFF);
 
@@ -139,8 +139,8 @@ static bool counts_in(
                 has_lessons_on(facts, page, other, period->period.last_day)));
 }
 
-/* Whether the pupil ends the period on the page, or did so when it was signed. Without the second
- * test, a backdated leaving would unlock his marks. Exams end after the year. */
+/* Whether the pupil is on the page at the period's end, now or as of the sign-off (or a backdated
+ * leaving would unlock his marks). For exams, which end after the year, the year's end is used. */
 static bool ends_on(
     struct facts *facts, const struct fact *page, uint64_t pupil, const struct fact *period)
 {
@@ -165,7 +165,7 @@ static bool ends_on(
 /* A mark of a whole period. */
 struct result {
     struct facts *facts;
-    struct validation *j; /* NULL: a signature counts also while its page is unlocked. */
+    struct validation *j; /* If NULL, unlocks are ignored: a signed page counts as locked. */
     uint64_t pupil, subject;
     const struct fact *period;
 };
@@ -191,7 +191,7 @@ static bool is_signed_on(const struct result *r, const struct fact *page)
 /* Returns NULL if the result is not signed on any page. */
 static const struct fact *find_signed_page(const struct result *r)
 {
-    /* Moves that were voided count too. The last owner of pages is the pupil himself. */
+    /* Try the pages of each class or group ever entered, even if voided, then the pupil's own. */
     const struct fact_list moves = facts_with_history(r->facts, ROW_PUPIL, r->pupil, 0);
     for (size_t i = 0; i <= moves.count; i++) {
         const uint64_t owner = i < moves.count ? people_entered(&moves.at[i]) : r->pupil;

@@ -7,14 +7,14 @@
 
 enum lock {
     LOCK_NONE,
-    LOCK_OPENED, /* Signed off, and unlocked for now: what is recorded is AFTER_SIGNOFF. */
+    LOCK_OPENED, /* Signed off, but unlocked for now. Events get the timeliness AFTER_SIGNOFF. */
     LOCK_SHUT,
 };
 
 /* Returns the PeriodDefined of this period, or NULL if there is none. */
 const struct fact *locks_find_period(struct facts *facts, uint64_t period);
 
-/* Exams and overall marks have no lessons of their own. */
+/* Whether the period has lessons. The periods for exams and for overall marks have none. */
 bool locks_has_lessons(const struct fact *period);
 
 /* The event that closed the year. NULL: it is open. */
@@ -36,7 +36,7 @@ enum lock locks_of_period(struct validation *j, uint64_t page, uint64_t period);
  * 12 on, it refuses one that would change the pupil's result on a locked page. */
 bool locks_check_result(
     struct validation *j, uint64_t pupil, uint64_t subject, const struct fact *period);
-/* Whether a mark of this period is refused, or accepted only by an unlock, at any level. */
+/* Whether the pupil's result is on a signed page. It ignores unlocks and the feature level. */
 bool locks_is_result_signed(
     struct facts *facts, uint64_t pupil, uint64_t subject, const struct fact *period);
 

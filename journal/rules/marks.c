@@ -29,7 +29,7 @@ static bool is_on_scale(
     case MARK_KIND(EXEMPT):
         return use == MARKS_FINAL;
     default:
-        return false; /* A kind of mark from a later level. */
+        return false; /* Only a later feature level knows this kind of mark. */
     }
 }
 

@@ -17,7 +17,6 @@ bool marks_check_value(struct validation *j, const struct fact *subject, uint8_t
 /* Returns the grade of the pupil's class on that day, or 0 if he is in no class. */
 uint8_t marks_grade_of(struct validation *j, uint64_t pupil, uint32_t day);
 
-/* Whether classes of this grade have the period. */
 bool marks_period_serves(const struct fact *period, uint8_t grade);
 /* Whether a failing final mark in this period is an academic debt (задолженность). */
 bool marks_period_has_debts(const struct fact *period);

@@ -15,7 +15,7 @@ struct means_sums {
     struct means_sums *next; /* The next item in the same bucket. */
 };
 
-/* The pages on which a pupil may have marks. */
+/* One page on which a pupil may have marks. */
 struct means_page {
     uint64_t page, subject, year;
 };
@@ -27,10 +27,10 @@ struct means_pupil {
     struct means_pupil *next;
 };
 
-/* A cache of the sums with which the final marks of an entry were compared. An entry has those of a
- * whole class, or of all subjects of a pupil, so the next mark usually needs the same. */
+/* A cache of the sums of marks that an entry's final marks are compared with. An entry has the
+ * final marks of a whole class, or of a pupil's subjects, so the next one usually reuses a sum. */
 struct means {
-    struct means_sums **sums; /* A hash table; NULL: there are none yet. */
+    struct means_sums **sums; /* A hash table of the pages' sums. NULL while it is empty. */
     struct means_pupil *pupils;
 };
 

@@ -55,7 +55,7 @@ uint64_t overall_carrier(struct fact_list courses, uint64_t subject)
     return course != NULL ? course->course.carrier : subject;
 }
 
-/* Returns the carrier first, then its other courses, and 0 at the end. *at must begin as 0. */
+/* Iterates over a combined subject: `carrier`, its other courses, then 0. *at must begin as 0. */
 static uint64_t next_course(const struct overall_pupil *p, uint64_t carrier, size_t *at)
 {
     if (*at == 0) {
@@ -114,8 +114,8 @@ static void add_pages(struct overall_pupil *p, uint64_t owner, uint8_t grade, ui
     }
 }
 
-/* A move that was voided adds no page. It is still tried, because the limit of an entry counts the
- * rows that are read. */
+/* Adds the pupil's pages of that grade. A voided enrolment adds no page, but its rows are still
+ * read: rows that are read count against an entry's memory limit, which must not change. */
 static void find_pages(struct overall_pupil *p, uint8_t grade)
 {
     const struct fact_list moves = facts_with_history(p->facts, ROW_PUPIL, p->pupil, 0);
@@ -167,7 +167,7 @@ const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject
     return NULL;
 }
 
-/* Returns the next period of a kind in the pupil's year of that grade, by days. Begin with NULL. */
+/* Returns the next period of this kind after `after` (NULL: the first) in that grade's year. */
 static const struct fact *next_period(
     const struct overall_pupil *p, uint8_t grade, uint8_t kind, const struct fact *after)
 {
@@ -192,7 +192,7 @@ static struct overall_mark mark_in(
                         : (struct overall_mark){0};
 }
 
-/* A grade may have both quarters and half-years. The longest kind that has a mark counts. */
+/* Chooses among half-years, trimesters and quarters: the longest kind that has a mark, if any. */
 static uint8_t kind_of_parts(const struct overall_pupil *p, uint64_t subject, uint8_t grade)
 {
     uint8_t longest = 0;
@@ -220,7 +220,7 @@ static const struct fact *find_copy(const struct overall_pupil *p, uint64_t subj
     return last;
 }
 
-/* The copied marks, which may be NULL, fill in what the journal lacks, and override nothing. */
+/* Adds one period's mark. If it is missing, takes it from `copy` (EarlierMarksCopied, or NULL). */
 static void add_term(struct overall *overall, struct overall_term term, const struct fact *copy)
 {
     if (copy != NULL && term.mark.kind == 0 && term.period_number < copy->earlier.count) {
@@ -274,7 +274,7 @@ void overall_add_grade(
 
 /* ---- the terms of a subject ---- */
 
-/* A subject has one exam, on whichever of its pages. A later one is a retake. */
+/* Adds the subject's exam mark, from any of its courses. A later exam is a retake, and wins. */
 static void add_exam(const struct overall_pupil *p, uint64_t carrier, struct overall *overall)
 {
     const struct fact *said = find_course(p->courses, carrier);
@@ -327,7 +327,7 @@ static void add_secondary(const struct overall_pupil *p, uint64_t carrier, struc
 
 /* ---- the proposal ---- */
 
-/* A mark of 2 for a half-year is not an academic debt, so it counts like any other number. */
+/* A 2 for a half-year needs no retake, so a failing mark counts here only from a year's mark up. */
 bool overall_awaits(const struct overall_term *term)
 {
     const struct fact final = {

@@ -19,7 +19,7 @@ struct overall_pupil {
     /* The school year of each grade, the later one if it was repeated. 0: the journal lacks it. */
     uint64_t years[KNOWN_GRADE_MAX + 1];
     struct fact_list courses;
-    /* The pages on which the pupil was on the last day of their year. */
+    /* The pages that the pupil was on at the last day of each school year. */
     struct overall_page {
         uint64_t page, subject;
         uint8_t grade;
@@ -28,7 +28,7 @@ struct overall_pupil {
 };
 
 struct overall_mark {
-    uint8_t kind, number; /* A zhurnal.v1.MarkKind; 0: there is no mark. */
+    uint8_t kind, number; /* `kind` is a zhurnal.v1.MarkKind, or 0 if there is no mark. */
 };
 
 struct overall_term {
@@ -47,12 +47,13 @@ struct overall {
 
 /* Returns the facts of the CoursesSet in force for a grade and school year. There may be none. */
 struct fact_list overall_courses(struct facts *facts, uint64_t year, uint8_t grade);
-/* Returns the course whose page has the overall mark. For a single subject, that is itself. */
+/* Returns the "carrier": of combined subjects, the one whose page has their overall mark. A subject
+ * that is not combined is its own carrier. */
 uint64_t overall_carrier(struct fact_list courses, uint64_t subject);
 
 void overall_open(
     struct overall_pupil *p, struct facts *facts, uint64_t pupil, uint64_t year, uint8_t grade);
-/* Returns 0 if the pupil had no page of the subject at the end of that grade. */
+/* Returns the pupil's page of the subject at the end of that grade, or 0 if there was none. */
 uint64_t overall_page_of(const struct overall_pupil *p, uint64_t subject, uint8_t grade);
 /* The FinalMarkSet, or the MarksBrought that closes the period. NULL: there is none. */
 const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject, uint64_t period);
@@ -61,7 +62,7 @@ const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject
 void overall_add_grade(
     const struct overall_pupil *p, uint64_t subject, uint8_t grade, struct overall *overall);
 
-/* Computes the proposal. It has no terms if the pupil has never had the subject. */
+/* Computes the proposed overall mark. term_count is 0 if the pupil has never had the subject. */
 void overall_propose(const struct overall_pupil *p, uint64_t carrier, struct overall *overall);
 /* Whether there is no proposal because of this term: it is missing, or must be retaken. */
 bool overall_awaits(const struct overall_term *term);

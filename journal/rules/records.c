@@ -156,7 +156,7 @@ static bool is_no_mark(void *arg, const struct fact *fact)
     return !is_mark || !fact_stood_at(fact, s->index);
 }
 
-/* is_no_mark() checks whether the fact was in force at the search's index. */
+/* The loop includes replaced facts: is_no_mark() tests which were in force at the given index. */
 static bool has_mark_in(struct fact_list list, struct marks_search *search)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
@@ -192,7 +192,7 @@ bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index)
 
 /* ---- the person ---- */
 
-/* While a merge was in force, the kept id may have got marks on the dropped id's pages. */
+/* Whether another id was ever merged into this one, which may then have marks on its pages. */
 static bool was_ever_kept(struct facts *facts, uint64_t person)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PUPIL, person, 0);
@@ -214,7 +214,7 @@ static bool has_own_records(struct facts *facts, uint64_t person)
     return false;
 }
 
-/* A person who has chosen a password may have signed a diary, or subscribed to notifications. */
+/* A password keeps a person too: with it he may have signed a diary or made a subscription. */
 bool records_keep_person(struct facts *facts, uint64_t person)
 {
     return merges_name(facts, person) || was_ever_kept(facts, person) ||
@@ -240,7 +240,7 @@ static bool has_author(struct fact_list list, uint64_t person)
     return false;
 }
 
-/* A pupil keeps the marks of an enrolment that was voided. */
+/* Former and voided members are searched too: a pupil keeps the marks of a voided enrolment. */
 static bool has_given_final_mark(struct facts *facts, uint64_t person, const struct fact *opened)
 {
     uint64_t subject = opened->page.subject;

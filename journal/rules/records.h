@@ -10,7 +10,7 @@
 /* The pupil's marks, absences and comments, on the pages of every class and group that the pupil
  * was ever in. */
 bool records_of_lessons(struct facts *facts, uint64_t pupil, facts_each_cb each, void *arg);
-/* The pupil's final marks, and the marks that were brought from elsewhere. */
+/* Lists the pupil's final marks, and the marks that were brought from another school. */
 bool records_of_periods(struct facts *facts, uint64_t pupil, facts_each_cb each, void *arg);
 /* The final marks of `dropped` for whose subject and period `person` has one too. */
 bool records_clashing(

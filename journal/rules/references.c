@@ -8,11 +8,11 @@ static bool is_other_event(const struct fact *fact, const struct fact *than)
     return fact->index != than->index || fact->event != than->event;
 }
 
-/* Corrected works are in the row of their page only for readers, so they do not count here. */
+/* WorkSet facts are ignored: a corrected work is in its page's row only for the read calls. */
 bool references_in_row(
     struct validation *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact)
 {
-    /* This reads the stored row: a merge may hide an enrolment that its void shows again. */
+    /* Ignore merges: a merge may hide an enrolment, which comes back if the merge is voided. */
     const struct fact_list list = facts_stored(
         j->facts, &(struct fact_row){.school = j->facts->school, .kind = kind, .a = id});
     FOR_EACH_FACT_IN (other, j->facts, list, ANY_KIND) {

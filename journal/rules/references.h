@@ -4,10 +4,10 @@
 
 #include "journal/rules/validator.h"
 
-/* Asks `is_referred_to` in the row of the fact's kind, or else looks for a fact that `ends` it. */
+/* Uses the event kind's is_referred_to(), or without one looks for a fact that ends this fact. */
 bool references_exist(struct validation *j, const struct fact *fact);
-/* The test of references_exist() for a kind without is_referred_to. The row that it reads counts
- * against the entry's limit, so a kind that gains is_referred_to must call this at older levels. */
+/* Whether a later fact ends this one: the default test of references_exist(). Its read counts
+ * against an entry's limit, so a kind that gains is_referred_to must call it at older levels. */
 bool references_has_end(struct validation *j, const struct fact *fact);
 
 /* Whether this row has a fact in force that comes from another event than `fact` does. */

@@ -7,7 +7,7 @@
 
 /* ---- roles ---- */
 
-/* Whether the person has or had an assignment of this kind. Its page is checked for each event. */
+/* Whether the person has or had an assignment of this kind. Each event checks for which page. */
 static bool had_assignment(
     struct validation *j, struct fact_list list, uint16_t kind, uint64_t person)
 {
@@ -57,7 +57,7 @@ static bool is_system(const struct validation *j, const Zhurnal__V1__Actor *acto
     return j->level >= LEVEL_OF_SYSTEM && (int)actor->role == ROLE(SYSTEM);
 }
 
-/* Returns the enum event_by bit of a certificate that writes without a person. 0: a front end. */
+/* Returns the enum event_by bit of the caller's certificate, or 0 if it writes for persons. */
 static uint32_t bit_of(const struct validation *j)
 {
     switch ((int)j->entry->principal->kind) {
@@ -143,7 +143,7 @@ static bool check_not_of_office(struct validation *j, uint64_t person, enum rule
         validator_refuse_about(j, rule, person);
 }
 
-/* Checks an actor who is not the head. He may end a role or a link, but may not undo an end. */
+/* Refuses what only the head may do. Others may end a role or guardian link, but not undo that. */
 static bool check_not_heads_action(struct validation *j, uint32_t kind)
 {
     const struct fact *old = j->replaced;
@@ -177,7 +177,7 @@ static bool check_not_heads_action(struct validation *j, uint32_t kind)
 bool rights_check_protection(struct validation *j)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
-    /* Only the office records such events, so a teacher's entry reads no row here. */
+    /* Only BY_OFFICE records head-only events, so for other roles no facts are read here. */
     if (actor == NULL || (BY_OFFICE & 1U << actor->role) == 0 ||
         !protection_holds(j->facts, j->today) ||
         protection_is_head(j->facts, actor->person, j->today)) {
@@ -197,7 +197,7 @@ static bool held_of(const struct fact *fact, uint32_t day)
     case KIND(SUBSTITUTION_SET):
         return fact->substitution.from_day <= day;
     default:
-        return true; /* A correction keeps the day. */
+        return true; /* Other kinds have one day, which a correction cannot change. */
     }
 }
 

@@ -8,9 +8,9 @@
  * operator or a node does. Otherwise it is refused. */
 bool rights_check_actor(struct validation *j);
 
-/* Whether the actor may record events of this kind at all: the role that the request names must be
- * one of those, and the journal must hold it for the person today. Otherwise the entry is refused.
- */
+/* Whether the actor may record events of this kind at all. The role in the request must be allowed
+ * for the kind, and the person must have that role today according to the journal. Otherwise the
+ * entry is refused. */
 bool rights_check_role(struct validation *j);
 /* With two-factor sign-in on, only the head may record, correct or void some events. Call it when
  * j->replaced is set. */
@@ -23,7 +23,7 @@ bool rights_to_pupil(struct validation *j, uint64_t pupil);
  * Its corrections do not move that time. */
 int64_t rights_since_ms(struct validation *j, const struct fact *fact, uint32_t day);
 
-/* The right to write to one lesson. */
+/* The lesson for which the right to write is checked. */
 struct rights_place {
     uint64_t page;
     uint32_t day;

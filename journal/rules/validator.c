@@ -77,8 +77,8 @@ bool validate_entry(struct validation *j)
 
 /* ---- one event ---- */
 
-/* Gives restated homework the pupils of the HomeworkSet that it corrects, so that its rule checks
- * them again. The pupils of homework in this same entry are not stored yet. */
+/* An EntryCorrected of homework names no pupils. This copies them from the corrected HomeworkSet,
+ * so they are checked again. If that is in this same entry, it is not stored yet. */
 static void name_pupils(
     struct validation *j, const struct fact *homework, Zhurnal__V1__HomeworkSet *set)
 {
@@ -90,7 +90,7 @@ static void name_pupils(
     Zhurnal__V1__Event *const *events = j->entry->draft->events;
     const Zhurnal__V1__Event *event = events[homework->event - 1];
     while (event->kind_case ==
-        KIND(ENTRY_CORRECTED)) { /* It was accepted, so it names an earlier event. */
+        KIND(ENTRY_CORRECTED)) { /* An accepted correction names an earlier event, so this ends. */
         event = events[event->entry_corrected->ref->event - 1];
     }
     assert(event->kind_case == KIND(HOMEWORK_SET));
@@ -98,8 +98,8 @@ static void name_pupils(
     set->n_pupils = event->homework_set->n_pupils;
 }
 
-/* Returns the whole event that an EntryCorrected means, or the EntryCorrected itself if it lacks
- * its reference or its value. */
+/* An EntryCorrected has only a new value. Returns the corrected event with that value, or the
+ * EntryCorrected itself if it lacks its reference or its value. */
 static const Zhurnal__V1__Event *make_whole(struct validation *j, const struct fact *named)
 {
     Zhurnal__V1__Event *whole = restate(j->facts, j->event, named);
@@ -110,8 +110,8 @@ static const Zhurnal__V1__Event *make_whole(struct validation *j, const struct f
     return whole != NULL ? whole : j->event;
 }
 
-/* A teacher's entry may have waited in a browser while the pupil was merged, so it may name the
- * dropped id. The office may not, because it edits the lists, and must know whom it means. */
+/* Checks an event that names an id which was merged into `kept`. A teacher's may, as it may have
+ * waited in a browser. BY_OFFICE may not: those edit the lists, and must know whom they mean. */
 static bool check_dropped_id(struct validation *j, uint64_t kept)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
@@ -120,9 +120,9 @@ static bool check_dropped_id(struct validation *j, uint64_t kept)
         validator_refuse_about(j, RULE_PERSON_MERGED, kept);
 }
 
-/* This check comes last, so that a program gets the same refusal as before for a value that the
- * event's own rule refuses. It reads what the client sent, and not what an EntryCorrected takes
- * over. A correction and a void have to repeat the day of their event, whichever it is. */
+/* Checks the ranges of numbers. It runs last, so that the event's own rule decides the refusal for
+ * a value that both refuse. It reads only what the client sent. A correction or a void must repeat
+ * the day of its event, so that day may be out of range. */
 static bool check_ranges(struct validation *j)
 {
     if (j->ranges == NULL) {

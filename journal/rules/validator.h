@@ -27,25 +27,25 @@ enum validator_warning {
 struct validation {
     struct facts *facts; /* The school's facts, with the earlier events of this entry. */
     const struct entry *entry;
-    uint64_t index; /* The entry's index. In a check, it is the next free index. */
+    uint64_t index; /* The entry's index. If it is only tried, not recorded, the next free index. */
     uint32_t level;
-    const struct ranges *ranges; /* The ranges of that level, or NULL if it has none. */
+    const struct ranges *ranges; /* The allowed values of fields at that level, or NULL if none. */
     uint32_t today;              /* The school's day at recorded_at. */
     struct verdict *verdict;
-    struct means *means;         /* The cache of rules/means.h. */
-    struct lessons_found *found; /* The cache of rules/lessons.h. */
-    /* Returns the first fact of the event that an event's second reference names, or NULL. */
+    struct means *means;         /* Caches the sums of marks between the entry's events. */
+    struct lessons_found *found; /* Caches a lesson's checks between the entry's events. */
+    /* Returns the first fact of the event that `ref` names, or NULL. For a second reference. */
     const struct fact *(*find)(void *find_arg, const Zhurnal__V1__EventRef *ref);
     void *find_arg;
 
     /* The next fields describe the event that is being validated. */
-    size_t number;                   /* Its number in the entry, from 1. */
-    const Zhurnal__V1__Event *event; /* For an EntryCorrected the whole one: facts/restate.h. */
+    size_t number;                   /* The event's number in the entry, from 1. */
+    const Zhurnal__V1__Event *event; /* An EntryCorrected is expanded into the corrected event. */
     /* `event` has the kept ids of persons who were merged. `as_sent` has the ids that the client
      * sent, and is stored. */
     const Zhurnal__V1__Event *as_sent;
     const struct event_row *row;
-    bool is_import; /* The office copies it from the former journal: rules/imports.h. */
+    bool is_import; /* The event is copied from the school's former journal: rules/imports.h. */
     /* The first fact of the event that this one names: by Event.replaces, in an EntryCorrected
      * or EntryVoided, or as the message that it answers or has read. NULL: there is none. */
     const struct fact *named;
@@ -58,7 +58,7 @@ struct validation {
  * event. */
 bool validate_entry(struct validation *j);
 /* Does the first step of validate_event(): sets `event`, `as_sent` and `named`, and validates
- * nothing. Returns the id that was kept for a dropped one in the event, or 0. */
+ * nothing. If the event names a merged person, returns the id that the merge kept; otherwise 0. */
 uint64_t validator_read_event(struct validation *j, size_t k, const struct fact *named);
 /* Validates event number k, from 1. `named` becomes j->named. */
 bool validate_event(struct validation *j, size_t k, const struct fact *named);

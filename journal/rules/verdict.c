@@ -205,7 +205,7 @@ static void put_field(uint64_t path, enum verdict_language language, char value[
     }
 }
 
-/* A Russian sentence has days as people type them, and an English one as the contract has them. */
+/* Formats one end of a range. A day is 23.11.2026 in Russian, and 20261123 in English. */
 static const char *end_text(const struct field_range *range, int64_t end,
     enum verdict_language language, char text[END_SIZE])
 {

@@ -32,15 +32,16 @@ struct event_verdict {
 
 struct verdict {
     enum verdict_outcome outcome;
-    uint32_t rule;         /* An enum rule, or a number that only a newer version knows. */
-    uint32_t event;        /* The event at fault, from 1; 0: none. */
-    uint64_t about;        /* The id that the refusal speaks of; 0: none. Not hashed. */
-    uint32_t kind;         /* The kind of the event at fault; 0: not known. Not hashed. */
-    uint64_t school;       /* 0: the cluster, or the payload does not decode. */
-    uint64_t school_index; /* From 1; 0 where the payload does not decode, and in a check. */
-    uint8_t school_chain[SHA256_SIZE]; /* The leaf of the school's entry before; zeros at first. */
-    uint64_t first_index;              /* The first entry under the same id; 0: none. */
-    struct event_verdict *events;      /* Borrowed from an arena; of accepted ones only. */
+    uint32_t rule;   /* An enum rule, or a number that only a newer version knows. */
+    uint32_t event;  /* The event at fault, from 1; 0: none. */
+    uint64_t about;  /* The id that the refusal speaks of; 0: none. Not hashed. */
+    uint32_t kind;   /* The kind of the event at fault; 0: not known. Not hashed. */
+    uint64_t school; /* 0: the cluster, or the payload does not decode. */
+    /* The entry's number in its school, from 1. 0: it does not decode, or is only tried. */
+    uint64_t school_index;
+    uint8_t school_chain[SHA256_SIZE]; /* The leaf hash of the school's previous entry, or zeros. */
+    uint64_t first_index; /* The index of the first entry with the same entry id; 0: none. */
+    struct event_verdict *events; /* One for each event if accepted. Borrowed from an arena. */
     size_t count;
 };
 

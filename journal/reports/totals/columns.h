@@ -1,4 +1,4 @@
-/* The columns of the department's table, and the sections that show them. Any thread. */
+/* Columns and sections of the education department's table of all schools. Any thread. */
 #ifndef JOURNAL_REPORTS_TOTALS_COLUMNS_H
 #define JOURNAL_REPORTS_TOTALS_COLUMNS_H
 
@@ -62,9 +62,9 @@ enum totals_kind {
 struct totals_column {
     const char *name, *group, *heading;
     enum totals_kind kind;
-    /* A percentage is that of `part` in `whole`. A note speaks of the count `whole`. */
+    /* A percent column is `part` divided by `whole`. A note column explains the count `whole`. */
     enum totals_column_id part, whole;
-    int64_t alarming_from; /* A count, or percents. 0: no value is alarming. */
+    int64_t alarming_from; /* A count or percent from here up is flagged as alarming. 0: never. */
 };
 
 extern const struct totals_column totals_columns[TOTALS_COLUMNS];

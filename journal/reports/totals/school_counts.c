@@ -11,7 +11,7 @@ static const char FEW_PUPILS[] = "Меньше 10 учеников: числа �
 struct counting {
     uint32_t day;
     struct school_counts *counts;
-    /* The next fields are set when the tables are complete. */
+    /* The next fields are set once the school's report tables are up to date. */
     const char *path;
     struct reading *reading;
     struct query *query;
@@ -77,9 +77,9 @@ static const Zhurnal__V1__RunReportResponse *ask(
     return c->status == STATUS_OK ? &answer.parts[0] : NULL;
 }
 
-/* The answer has one row. Its first value says on how many pupils the others are based. In a small
- * school all counts are hidden, even those that no query can tie to a number of pupils. NULL stays
- * unknown, so a query returns it only where nothing is recorded. */
+/* Adds a query's one row to the counts. Its first value is the number of pupils behind the other
+ * values. In a small school all counts are hidden, even those not tied to a number of pupils. NULL
+ * leaves a count unknown, so a query returns it only where nothing is recorded. */
 static void take(
     struct counting *c, const char *prefix, const Zhurnal__V1__RunReportResponse *answer)
 {
@@ -111,8 +111,8 @@ static void take(
     }
 }
 
-/* Each period needs its own ten pupils. Periods end on different days, so the tables of two days
- * would otherwise differ by the few pupils of one of them. */
+/* Adds the results of the finished periods. Each period needs ten pupils of its own: otherwise
+ * comparing the totals of two days would reveal the few pupils of a period that ended between. */
 static void take_results(struct counting *c, uint32_t day)
 {
     const Zhurnal__V1__RunReportResponse *periods = ask(c, "totals_periods", day, 0);
@@ -140,7 +140,7 @@ static int count_all(void *arg, const char *path, struct reading *reading, struc
         take(c, "before_", ask(c, "totals_absence", week_ago, week_ago));
         take_results(c, day);
         take(c, "", ask(c, "totals_journal", from, day));
-    } else { /* The note of the movement says why all is unknown. */
+    } else { /* Copy the first note, which says why all counts are unknown, to the next notes. */
         for (size_t i = 1; i < school_counts_note_at(TOTALS_READINESS_NOTE); i++) {
             memcpy(counts->notes[i], counts->notes[0], TOTALS_NOTE_SIZE);
         }

@@ -16,9 +16,9 @@ enum {
 };
 
 struct totals_count {
-    /* Of two counts that are added, the later state in this list wins. */
+    /* The sum of two counts gets the state that comes later in this list. */
     enum { TOTALS_UNKNOWN, TOTALS_HIDDEN, TOTALS_KNOWN } state;
-    int64_t number; /* 0 unless it is known. */
+    int64_t number; /* The count. It is 0 unless the state is TOTALS_KNOWN. */
 };
 
 /* In a zeroed struct, all counts are unknown. */

@@ -21,11 +21,11 @@ enum { FIRST_DAY = 20000101, EARLIEST_ZONE_HOURS = 14 };
 struct kept_counts {
     uint64_t school; /* 0: the place is free. */
     uint32_t day;
-    uint64_t used;      /* totals.uses when it was last asked for. */
+    uint64_t used; /* The value of totals.uses at the last use, to find the least recently used. */
     uint64_t entries;   /* The number of the school's entries when it was counted. */
-    int64_t counted_ms; /* 0: never. */
+    int64_t counted_ms; /* When the school was last counted. 0: never. */
     bool has_failed;
-    bool is_filling, has_discarded; /* The state of the counting that is under way. */
+    bool is_filling, has_discarded; /* As in struct query, kept between steps of one counting. */
     struct school_counts counts;
 };
 
@@ -36,7 +36,7 @@ struct listed {
     struct kept_counts *kept;
 };
 
-/* The rows of the table, and whose table it is. */
+/* The schools that the table of totals lists, and the education department that it is for. */
 struct district {
     struct source source;
     struct listed **schools;
@@ -76,7 +76,7 @@ int totals_check_request(const struct journal_reader *reader, struct totals_call
 {
     const Zhurnal__V1__GetTotalsRequest *request = call->request;
     const uint32_t day = request->day;
-    /* A later day would show an unfinished period, whose counts change with single marks. */
+    /* Refuse future days: they would show an unfinished period, where single marks show. */
     const uint32_t last_day = civil_day_of_number(
         (reader->now_ms + (int64_t)EARLIEST_ZONE_HOURS * MS_IN_HOUR) / MS_IN_DAY);
     struct reading reading;
@@ -97,7 +97,7 @@ int totals_check_request(const struct journal_reader *reader, struct totals_call
 
 /* ---- the schools, and what is kept of them ---- */
 
-/* False: out of memory. */
+/* Lists the school, unless it is a department, unregistered or closed. False: no memory. */
 static bool list_school(struct district *district, const struct totals_call *call, uint64_t id)
 {
     const struct journal_reader *reader = district->source.reader;
@@ -172,7 +172,7 @@ static int list_district(struct district *district, struct totals *totals,
     bool has_memory = true;
     *district = (struct district){0};
     source_init(&district->source, reader, 0, 0, call->arena);
-    /* After a start each school is checked when it is counted, and not all in this one step. */
+    /* Do not wait here for each school's first scan for damage: counting the school does that. */
     const char *begun = checked_glance_begin(reader->views);
     for (uint64_t id = 0; has_memory && journal_next_school(reader->views, reader->journal, &id);) {
         has_memory = list_school(district, call, id);
@@ -194,7 +194,8 @@ static bool is_unchanged(const struct listed *listed)
     return kept->counted_ms != 0 && !kept->has_failed && kept->entries == listed->entries;
 }
 
-/* The age is measured at the caller's first request. Otherwise a slow node would never finish. */
+/* Whether the school must be counted again. The age of its counts is measured at the time of the
+ * caller's first request, or a slow node would never finish. */
 static bool is_waiting(const struct listed *listed, const struct totals_call *call, int64_t now_ms)
 {
     const int64_t counted_ms = listed->kept->counted_ms;

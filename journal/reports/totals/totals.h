@@ -12,10 +12,10 @@
 
 enum {
     TOTALS_KEPT_MS = 5 * 60 * 1000,
-    TOTALS_KEPT_DAYS = 8, /* For each school. The least recently used are evicted first. */
+    TOTALS_KEPT_DAYS = 8, /* Days cached per school. The least recently used are evicted first. */
 };
 
-/* Zero this struct before its first use. */
+/* The cache of the schools' counts. Zero this struct before its first use. */
 struct totals {
     struct kept_counts *kept;
     size_t count;
@@ -35,10 +35,10 @@ struct totals_call {
     uint64_t failed_school; /* The school that could not be counted, or 0. `err` says why. */
 };
 
-/* Checks the person, not the certificate. Fails with STATUS_DENIED, STATUS_INVALID or txn's
- * status. */
+/* Checks the requested day and the person's right to ask, not the certificate's right to call.
+ * Fails with STATUS_DENIED, STATUS_INVALID or the transaction's status. */
 int totals_check_request(const struct journal_reader *reader, struct totals_call *call);
-/* Counts one school, or fills one piece of its tables. If the school fails, the call goes on. */
+/* Counts one school, or fills a piece of its tables. One school's failure does not end the call. */
 int totals_count_next(
     struct totals *totals, const struct journal_reader *reader, struct totals_call *call);
 /* *reply is in the arena, and borrows from the log. */

@@ -15,12 +15,12 @@ struct totals_reply {
     int64_t oldest_ms;
 };
 
-/* Describes the columns and the sections. */
+/* Starts the answer, with the descriptions of its columns and sections. */
 bool totals_reply_begin(struct totals_reply *reply, struct source *source);
 /* Copies the row, which is complete except for its cells, and adds cells from the counts. */
 bool totals_reply_add_row(struct totals_reply *reply, const Zhurnal__V1__TotalsRow *row,
     const struct school_counts *counts);
-/* Adds the sum. */
+/* Ends the answer with the row that sums up all schools. */
 bool totals_reply_end(struct totals_reply *reply);
 
 #endif
