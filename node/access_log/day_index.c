@@ -61,7 +61,6 @@ uint32_t day_key_of_gaps(void)
     return key_of('G', 0, 0);
 }
 
-/* Sorts the numbers in the buffer, and returns their count. */
 static size_t sort(struct buffer *numbers)
 {
     size_t count = numbers->size / sizeof(uint64_t);
@@ -133,7 +132,7 @@ static void add_entry(struct making *making, uint32_t key, uint64_t offset)
 
 static void add_line(void *arg, const struct read_line *line, uint64_t offset)
 {
-    if (line == NULL) { /* Every search asks for the key of gaps, and so finds the damage. */
+    if (line == NULL) { /* Index a damaged line as a gap, because every search asks for gaps. */
         add_entry(arg, day_key_of_gaps(), offset);
         return;
     }

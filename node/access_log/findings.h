@@ -20,7 +20,7 @@ struct found_read {
     struct read_line line; /* In a summary: the newest line of the row. */
     uint64_t hash;         /* The hash of the line. */
     uint64_t group;        /* A hash of what the lines of a summary's row have in common. */
-    int64_t last_day;      /* In days since 1970. */
+    int64_t last_day;      /* The newest day that is set in `days`, in days since 1970. */
     uint8_t days[FOUND_DAYS / 8];
 };
 
@@ -31,12 +31,12 @@ struct found_reads {
     uint64_t lost;                      /* Reads of the period that were not recorded. */
     uint32_t first_day;                 /* The first day of the access log. */
     uint32_t damaged_days, damaged_day; /* The period's damaged days: count, and newest. */
-    int status;                         /* STATUS_NO_MEMORY, or STATUS_TOO_LARGE for a summary. */
-    size_t room;                        /* Private, like the next field. */
+    int status;  /* The search's failure: STATUS_NO_MEMORY, or STATUS_TOO_LARGE for a summary. */
+    size_t room; /* The capacity of `at`. It and the hash table `places` are private. */
     uint16_t *places;
 };
 
-/* Returns false if a number of the filter is out of range. The functions below need true. */
+/* Returns false if a number of the filter is out of range. Pass only valid filters below. */
 bool found_filter_is_valid(const Zhurnal__Peer__V1__ScanReadsRequest *filter);
 
 void found_init(struct found_reads *found, const Zhurnal__Peer__V1__ScanReadsRequest *filter);

@@ -244,10 +244,10 @@ static void search_day(
     uint64_t lost = lost_before;
     bool is_whole = false;
     struct day_search asked = search->day;
-    /* Every page of results reports the gaps of the whole period. */
+    /* A day outside this page of results is searched only for lost reads: all pages show them. */
     asked.key_count = is_off_page(found, wanted.day) ? 1 : asked.key_count;
     for (size_t i = 0; i < 2 && places[i] != NULL; i++) {
-        found->lost = lost_before; /* The file and its copy have the same gaps. */
+        found->lost = lost_before; /* The copy reports the same lost reads: count them once. */
         search->is_damaged = day_file_size(places[i], wanted.day) < wanted.size;
         const int status = day_file_search(places[i], wanted.day, &asked, NULL);
         found->status = status == STATUS_NO_MEMORY ? status : found->status;
@@ -272,14 +272,14 @@ static int search_folder(void *arg, const char *folder, struct error *err)
     struct day_sizes days = {0};
     int status = day_sizes_add(&days, folder, err);
     if (copy != NULL) {
-        (void)day_sizes_add(&days, copy, NULL); /* Own files may suffice if this fails. */
+        (void)day_sizes_add(&days, copy, NULL); /* On failure, go on with the node's own files. */
     }
     if (days.count > 0 && (found->first_day == 0 || days.at[0].day < found->first_day)) {
         found->first_day = days.at[0].day;
     }
     for (size_t i = days.count; i > 0 && status == STATUS_OK && found->status == STATUS_OK; i--) {
         struct day_size wanted = days.at[i - 1];
-        /* A file is made for its first line, so only the newest one may still be empty. */
+        /* An empty file is damaged unless it is the newest: files are made for their first line. */
         wanted.size += wanted.size == 0 && i < days.count;
         if (!goes_on(search->wish)) {
             status = error_set(err, STATUS_CANCELLED, "the caller no longer waits for the answer");

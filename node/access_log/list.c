@@ -24,7 +24,7 @@ struct listing {
     struct reads_scan own;
     LIST_ENTRY(listing) link;
     uint64_t own_due_ms;
-    bool is_own_late;         /* The answer does not wait for `own` any more. */
+    bool is_own_late; /* This node's own search took too long, and is not waited for any more. */
     struct found_reads found; /* The results of all members. */
     struct member members[DRIVER_MEMBERS_MAX + 1];
     unsigned member_count, awaited;
@@ -157,7 +157,7 @@ static void take_answer(struct member *member, const Zhurnal__Peer__V1__ScanRead
     member->shown.first_day = answer->first_day;
     member->shown.damaged_days = answer->damaged_days;
     member->has_answered = true;
-    if (answer->damaged_days > 0) { /* Older programs read only `failure`. */
+    if (answer->damaged_days > 0) { /* Older programs read only `failure`, so say it there too. */
         char why[FAILURE_SIZE];
         (void)snprintf(why, sizeof why,
             "the file of day %u is damaged or lost (such files in the period: %u). Put an intact "

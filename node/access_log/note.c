@@ -47,7 +47,7 @@ int64_t readers_now_ms(const struct readers *readers)
 {
     struct group *group = readers->service->group;
     const struct group_status status = group_status(group);
-    /* If the clocks are behind, the line would go into a day that is soon removed as too old. */
+    /* If the clock is far behind the log, use the log's time, or the line would soon be removed. */
     const int64_t newest_ms = status.applied.last_stamp_ms;
     const int64_t past_ms = newest_ms - group_untrusted_ms(group, newest_ms);
     const int64_t now_ms = status.clock_ms < past_ms - CLOCK_BEHIND_MS ? past_ms : status.clock_ms;
@@ -148,7 +148,7 @@ static void write_line(struct readers *readers, const struct note *note, struct 
     readers_write(readers, line);
 }
 
-/* A certificate with only one role can use no other, so that is the role even of a refusal. */
+/* Returns the role to log. If none is set, as in a refusal, a one-role certificate supplies it. */
 static uint32_t role_of(const struct note *note)
 {
     const uint32_t roles = limited_roles(note->caller) & ~1U;
@@ -170,11 +170,11 @@ static void note_school(struct readers *readers, const struct note *note, uint64
         line.person = object->reader != 0 ? object->reader : note->actor->person;
         const uint32_t role = object->role != 0 ? object->role : role_of(note);
         line.role = role <= ZHURNAL__V1__ROLE__ROLE_SYSTEM ? role : 0;
-        /* A wrong request that names nobody must not be listed for every pupil of the school. */
+        /* A wrong request that names nobody gets no object, or it is listed for all pupils. */
         line.kind =
             is_wrong && object->kind == READ_OBJECT_SCHOOL ? READ_OBJECT_NONE : object->kind;
         line.object = object->id;
-        /* An earlier state of a page may show other pupils than its present state. */
+        /* This hash finds repeated reads. as_of counts: an old page may show other pupils. */
         const uint64_t numbers[] = {(uintptr_t)note->path, note->caller->kind, school, line.person,
             line.role, line.status, line.kind, line.object, object->version,
             object->version != 0 ? note->as_of : 0};

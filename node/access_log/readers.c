@@ -101,7 +101,7 @@ static void begin_keeping(struct flush_waiter *waiter, bool is_stalled)
         keeping->is_running = false;
         return;
     }
-    /* While backups fail, their disk may be missing, and a copy would fill the disk below it. */
+    /* Make no copy while backups fail: if their disk is unmounted, it would fill another disk. */
     const char *failure = readers->service->backup_failure;
     const bool has_backups = keeping->backup_ms != 0 && (failure == NULL || failure[0] == '\0');
     const int64_t trusted_ms = group_trusted_for_old_ms(readers->service->group);

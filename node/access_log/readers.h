@@ -21,7 +21,7 @@ void readers_turn(struct readers *readers);
 /* Call it when no call can be answered any more. The last lines are written by a job of the pool.
  * For this function and the next one, NULL is a no-op. */
 void readers_stop(struct readers *readers);
-/* Call it when the pool is idle. */
+/* Call it only when the thread pool has no jobs left. */
 void readers_destroy(struct readers *readers);
 
 #endif

@@ -24,7 +24,7 @@ struct reads_gap {
 /* A search, or a round of upkeep, waits until the lines before it are written. */
 struct flush_waiter {
     LIST_ENTRY(flush_waiter) link;
-    uint64_t flush; /* The number of the flush that it waits for. */
+    uint64_t flush; /* The sequence number of the flush that it waits for. */
     void (*flushed)(struct flush_waiter *waiter, bool is_stalled);
 };
 
@@ -33,13 +33,13 @@ struct reads_writing {
     struct buffer waiting; /* Lines for the next flush. */
     struct reads_gap gap;
     bool is_running;
-    bool is_last;             /* The last flush began after the stop. */
+    bool is_last;             /* The newest flush began after the node was told to stop. */
     uint64_t begun, begun_ms; /* How many flushes have begun, and when the last one did. */
-    uint64_t gap_ms;          /* When a gap was last written. */
+    uint64_t gap_ms;          /* When a line that reports lost reads was last written. */
     LIST_HEAD(, flush_waiter) waiters;
-    /* The job owns these while it runs. */
+    /* The pool's job owns the fields below while it runs. */
     struct buffer lines;
-    struct reads_gap told; /* The gap to write. The job leaves here what it could not write. */
+    struct reads_gap told; /* Lost reads to report. The job leaves what it could not write. */
     struct reads_gap lost; /* The lines that could not be written. */
     struct error err;
 };
@@ -50,7 +50,7 @@ struct reads_keeping {
     bool is_running; /* Also true while the round waits for a flush. */
     bool lacks_time; /* The last round had no agreed time, as after a start. */
     uint64_t due_ms;
-    int64_t backup_ms; /* The newest backup that was noticed. */
+    int64_t backup_ms; /* The time of the newest backup that the access log has noticed. */
     struct reads_round round;
     struct error err;
 };
@@ -67,12 +67,12 @@ struct readers {
     struct service *service;
     struct reads_folders folders;
     char self[READ_LINE_WORD_SIZE]; /* This node's certificate, for lines. */
-    int64_t started_ms;             /* Since 1970 UTC. */
+    int64_t started_ms;             /* When this node started, in milliseconds since 1970 UTC. */
     atomic_bool stops;
     struct reads_seen seen;
     struct reads_writing writing;
     struct reads_keeping keeping;
-    unsigned searches;             /* How many run on the pool. Its address is their `caller`. */
+    unsigned searches; /* How many searches run on the pool. Its address is their job.caller. */
     LIST_HEAD(, listing) listings; /* Calls of ListReads that wait for this node's own search. */
 };
 
@@ -92,10 +92,10 @@ void readers_await_flush(struct readers *readers, struct flush_waiter *waiter);
 /* One search of this node's folders. This module owns the struct until it calls `done`, which may
  * happen before readers_scan() returns. Then the caller must deinit `found`. */
 struct reads_scan {
-    struct pool_job job; /* Private, like the next two fields. */
+    struct pool_job job; /* `job`, `waiter` and `readers` are private to scan.c. */
     struct flush_waiter waiter;
     struct readers *readers;
-    struct rpc_call *call; /* Keep a reference to it. The search stops when it ends. */
+    struct rpc_call *call; /* The caller holds a reference. The search stops when this RPC ends. */
     void (*done)(struct reads_scan *scan);
     struct found_reads found;
     struct error err;

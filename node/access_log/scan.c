@@ -40,7 +40,7 @@ static void on_flushed(struct flush_waiter *waiter, bool is_stalled)
         return;
     }
     scan->found.lost = lost_in(&readers->writing.gap, &scan->found);
-    /* All searches share two threads, so a slow disk here holds up no other read of a portal. */
+    /* All searches count as one caller of the pool, so a slow disk blocks at most two threads. */
     scan->job = (struct pool_job){.run = run,
         .done = on_ran,
         .kind = "a search in the access log",

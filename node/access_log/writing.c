@@ -132,7 +132,7 @@ static void begin(struct readers *readers)
     const uint64_t now_ms = uv_now(readers->service->loop);
     const bool has_failed = readers->service->read_counts.failure.status != STATUS_OK;
     const bool is_due = !has_failed || now_ms >= writing->gap_ms + GAP_EVERY_MS;
-    /* A running search has counted the gap in memory, and must not find it in the file too. */
+    /* Write no "gap" line during a search, which has counted the gap from memory already. */
     if (writing->gap.count > 0 && (readers->stops || (is_due && readers->searches == 0))) {
         writing->told = writing->gap;
         writing->gap = (struct reads_gap){0};
@@ -154,7 +154,7 @@ static void done(struct pool_job *job)
     struct readers *readers = readers_of(job);
     struct reads_writing *writing = &readers->writing;
     const bool has_lost = writing->lost.count > 0;
-    /* Only a flush with lines shows whether a disk that has failed works again. */
+    /* A flush without lines does not show that a failed disk works again, unless it was full. */
     if (writing->lines.size > 0 || readers->service->read_counts.failure.status == STATUS_FULL) {
         set_failure(readers, &writing->err);
     }
@@ -165,7 +165,7 @@ static void done(struct pool_job *job)
     writing->lost = writing->told = (struct reads_gap){0};
     buffer_deinit(&writing->lines);
     if (has_lost) {
-        readers_forget(readers); /* So each further read is written, or counted as lost. */
+        readers_forget(readers); /* Repeated reads must get a line again, or count as lost. */
     }
     release_waiters(writing, false);
     if (!LIST_EMPTY(&writing->waiters) || (readers->stops && (!writing->is_last || has_lost))) {

@@ -31,14 +31,14 @@ int backup_lists_check(
     return STATUS_OK;
 }
 
-/* Adds the files that the earlier backups list. Returns the index up to which none is missing. */
+/* Adds the files that the earlier backups list. Returns the log index that they cover, or 0. */
 static uint64_t read_earlier_lists(
     const struct own_backups *own, const struct own_backup *link, struct stored_files *files)
 {
     uint64_t listed_to = link->previous != NULL ? link->previous->head.last_index : 0;
     while ((link = link->previous) != NULL) {
         struct backup_copies copies;
-        /* A backup of an older release does not say whether it had a list. */
+        /* A missing list need not be damage: an older release may have written none. */
         if (copies_of(own, link, &copies, NULL) != STATUS_OK ||
             backup_copies_read_list(&copies, files) != STATUS_OK) {
             listed_to = 0;
@@ -70,7 +70,7 @@ static bool add_change(void *arg, uint64_t index, const struct stored_file *file
     return !file_is_deleted_by_head(&state) || stored_files_add(listing->deleted, &state.file);
 }
 
-/* If `after` is not 0, reads only the changes after that index, and not all files. */
+/* Collects the journal's homework files; if `after` is not 0, only changes after that index. */
 static int ask_journal(struct listing *listing, uint64_t after, struct error *err)
 {
     struct facts facts;
@@ -111,7 +111,7 @@ static int write_list(const struct backup_copies *copies, struct stored_files *l
     return count > 0 || copies->has_list ? backup_copies_write_list(copies, kept, err) : STATUS_OK;
 }
 
-/* A backup from before a restore is of another log, so only its own lists say what it needs. */
+/* No list is written for a backup from before a restore: this journal does not know its files. */
 int backup_lists_complete(const struct own_backups *own, const struct own_backup *link,
     struct journal *journal, struct chain_files *files, struct error *err)
 {

@@ -9,7 +9,7 @@
 #include "node/backup/own_backups.h"
 #include "storage/files/stored_file.h"
 
-/* Zeroed at first. The owner frees the two `at`. */
+/* The homework files of a backup chain. Zero it first; the owner frees both `at` arrays. */
 struct chain_files {
     struct stored_files listed;  /* Listed by any backup of the chain. */
     struct stored_files deleted; /* Deleted by a school's head: no copy may remain. */

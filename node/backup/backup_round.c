@@ -20,7 +20,7 @@ enum { MIB = 1 << 20, GROWTH_PARTS = 8 /* A full backup may exceed its chain by 
 typedef int (*journal_step)(
     struct backup_round *round, const struct journal_reader *reader, struct error *err);
 
-/* The disk of the backups may hang, so no step waits for it while the journal is open. */
+/* Runs `step` in a read transaction. It must not wait for the backup disk, which may hang. */
 static int with_journal(struct backup_round *round, journal_step step, struct error *err)
 {
     struct txn views;
@@ -196,7 +196,7 @@ static void conclude(struct backup_round *round)
 
 /* ---- deleting ---- */
 
-/* Returns the backup of this round if it allows older ones to be deleted, and otherwise NULL. */
+/* Returns the backup that was just saved if older ones may now be deleted, and otherwise NULL. */
 static const struct own_backup *find_made(const struct backup_round *round)
 {
     const struct own_backup *last = own_backups_last(&round->own, round->moment.clock_ms);
@@ -235,7 +235,7 @@ static void read_back(struct backup_round *round)
     }
 }
 
-/* Deletes the newest backups of a chain first. So after a kill the rest can still be restored. */
+/* Deletes one old backup. The newest of a chain go first, so after a crash the rest is usable. */
 static int delete_link(struct backup_round *round, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -407,7 +407,7 @@ static int hash_written(
     return backup_compare_hashes(&round->hashes, &round->writer, reader, round->place.differs, err);
 }
 
-/* Writes one block. After the last one the file is opened again, to be verified. */
+/* Writes the next piece of the backup. After the last one it reopens the file to verify it. */
 static int write_block(struct backup_round *round, struct error *err)
 {
     uint8_t *data = NULL;
@@ -541,8 +541,8 @@ int backup_round_step(struct backup_round *round, struct error *err)
     return status;
 }
 
-/* An older chain is deleted after a backup. If that deletion fails, no early backup is made: the
- * regular backups try it again. */
+/* An old chain is deleted only after a backup, so must_go asks for an early one. It does so only
+ * once: if the deletion fails, the regular backups try it again. */
 bool backup_round_is_outdated(const struct backup_round *round, const struct backup_moment *moment)
 {
     const struct backup_head *last = &round->last.head;

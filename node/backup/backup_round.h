@@ -38,7 +38,7 @@ struct backup_place {
     const char *data; /* The data directory. */
     struct journal *journal;
     const struct log *log;
-    struct log_differs *differs; /* If the log differs: no deletion and no further full backup. */
+    struct log_differs *differs; /* If it reports a changed log: no deletion, no new full backup. */
 };
 
 /* The state of the node when a round begins. */
@@ -49,7 +49,7 @@ struct backup_moment {
     int64_t agreed_ms;  /* The trusted time. 0: the members disagree, so nothing is deleted. */
     struct backup_recipient recipient;
     struct other_members others;
-    /* Only if the CA has replaced another CA: the recipients that the new CA has named. */
+    /* The backup encryption keys that the CA has named. Set only if it has replaced another CA. */
     unsigned own_key_count;
     uint8_t own_keys[BACKUP_OWN_KEYS_MAX][BACKUP_CIPHER_KEY_SIZE];
 };
@@ -70,21 +70,21 @@ struct backup_round {
     struct backup_findings findings;
     struct own_backup last; /* The last backup that this node has made. Zeros: none. */
     bool is_broken;         /* No incremental backup can follow `last`. */
-    int64_t goes_ms;        /* The result of backup_retention_next_ms(). */
-    unsigned clear_count;   /* How many of this node's backups are not encrypted. */
+    int64_t goes_ms; /* When a chain first becomes due for deletion because texts were erased. */
+    unsigned clear_count; /* How many of this node's backups are not encrypted. */
     /* ---- private ---- */
     struct backup_place place;
-    struct timespec changed; /* The directory's time when the backups were last opened. */
-    bool is_known;           /* The findings are valid while that time is unchanged. */
-    bool was_measured;       /* The backups were then compared with the log. */
-    bool had_no_room;        /* The last full backup failed for lack of space. */
-    bool waits_to_save;      /* The round checks first: the backups may show a changed log. */
+    struct timespec changed; /* The directory's mtime when the backups were last opened. */
+    bool is_known;      /* `findings` is valid as long as the directory's mtime equals `changed`. */
+    bool was_measured;  /* The backups were compared with the log when they were last opened. */
+    bool had_no_room;   /* The last full backup failed for lack of space. */
+    bool waits_to_save; /* A backup follows the check of old ones, which may show a changed log. */
     bool deletes;
     struct own_backups own;
     struct own_backup *follows; /* The backup before the new incremental one. */
     struct own_chains chains;
     struct own_chain *reading;
-    size_t next_link; /* The next backup to consider for deletion. */
+    size_t next_link; /* The position in own.at of the next backup to consider for deletion. */
     struct chain_check chain;
     struct backup_writer writer;
     struct hash_check hashes;

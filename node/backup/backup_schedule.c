@@ -24,8 +24,8 @@ static void run(struct pool_job *job)
 
 /* ---- when a round begins ---- */
 
-/* A node that catches up or rebuilds its views has an old journal, and saves no backup. A node that
- * is paused after a crash cannot catch up, so it saves what it has, unless it once had more. */
+/* Whether the journal is new enough for a backup: not while the node catches up or rebuilds views.
+ * A node paused by a crash cannot catch up, so it saves what it has, unless it once had more. */
 static bool is_up_to_date(const struct backup_schedule *schedule)
 {
     const struct service *service = schedule->service;
@@ -82,8 +82,8 @@ static bool is_due(const struct backup_schedule *schedule, const struct backup_m
         backup_round_is_outdated(&schedule->round, moment);
 }
 
-/* A node that was off first hears from the leader, and only then learns how far behind it is. So it
- * must still be up to date a moment later. It may need longer to learn the other clocks. */
+/* A backup begins only after the node was up to date for a while, because a node that was off
+ * learns late how far behind it is. The wait is longer while the members agree on no time. */
 static bool may_save(
     struct backup_schedule *schedule, const struct backup_moment *moment, uint64_t now_ms)
 {
@@ -134,7 +134,7 @@ static void report_made(struct backup_schedule *schedule)
     if (!backup_is_increment(head) && why->status == STATUS_PRECONDITION) {
         log_info("a chain of backups has begun: reason=\"%s\"", why->text);
     } else if (!backup_is_increment(head) && why->status != STATUS_OK) {
-        /* The disk may be failing, and copies of the last chain may have the same fault. */
+        /* Warn: the disk may be failing, and copies of the last chain may be damaged too. */
         log_warn("a chain of backups has begun: reason=\"%s\"", why->text);
     }
     if (round->moment.agreed_ms == 0) {
@@ -172,7 +172,7 @@ static void end_poll(struct backup_schedule *schedule)
         schedule->failure = (struct error){0};
         schedule->save_ms = 0;
     }
-    /* Otherwise newest_ms is already known, even if somebody has removed that backup. */
+    /* A known newest_ms is otherwise kept, even if somebody has removed that backup. */
     if (schedule->newest_ms == 0 || was_out_of_reach) {
         schedule->newest_ms = schedule->round.last.at_ms;
     }

@@ -19,7 +19,7 @@ struct backup_schedule {
     struct error failure; /* Why the last attempt failed. Its text is empty after a success. */
     unsigned clear_count; /* How many of this node's backups in the directory are not encrypted. */
     struct backup_findings findings;
-    bool waits_for_log; /* The owner sets it while the scrubbed index is not known yet. */
+    bool waits_for_log; /* Set by the owner until it knows how far the log has no erased texts. */
     /* Private. */
     struct pool_job job;
     const struct service *service;

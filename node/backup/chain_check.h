@@ -12,9 +12,9 @@
 #include "node/backup/own_backups.h"
 #include "node/service/backup.h"
 
-enum { CHAIN_CHECK_BYTES = 32 << 20 }; /* Limit for the increments, and for the full backup. */
+enum { CHAIN_CHECK_BYTES = 32 << 20 }; /* Bytes read of the increments, and of the full backup. */
 
-/* Zeroed at first. */
+/* The state of the check of one backup chain. Zero it before its first use. */
 struct chain_check {
     struct own_backup *link; /* The backup to read next. NULL: the check has ended. */
     /* Private. */
@@ -25,7 +25,7 @@ struct chain_check {
     char path[DIRECTORY_PATH_SIZE];
     struct backup file;
     bool is_open;
-    struct { /* Where the last check has stopped in a full backup. */
+    struct { /* Where the last check stopped reading a full backup. The next goes on there. */
         uint8_t id[SHA256_SIZE];
         uint64_t at, first;
     } stop;

@@ -19,14 +19,14 @@ struct own_backup {
     /* The fields below are zero if the head cannot be read. */
     bool has_head, has_end;
     uint64_t size;
-    uint64_t scrubbed; /* Its scrubbed index. It is 0 for a backup of another epoch. */
+    uint64_t scrubbed; /* Its scrubbed index (node/erasure/README.md); 0 if of another epoch. */
     struct backup_head head;
     struct own_backup *previous; /* Has the same maker. NULL: it is missing, or this one is full. */
 };
 
 struct own_backups {
     const char *directory;             /* Borrowed, and set by the owner. */
-    const struct state_identity *node; /* Also borrowed, and set by the owner. */
+    const struct state_identity *node; /* This node's identity. Borrowed, and set by the owner. */
     struct own_backup *at; /* Newest first: by their last index, then by the order of making. */
     size_t count;
     size_t room;
@@ -39,8 +39,8 @@ void own_backups_free(struct own_backups *own);
 int own_backups_path(const struct own_backups *own, const char *name,
     char path[DIRECTORY_PATH_SIZE], struct error *err);
 
-/* Returns the backup that this node has made last, or NULL. The time matters only for a file
- * without a readable head, of which only the name is known. */
+/* Returns the backup that this node has made last, or NULL. A file without a readable head is dated
+ * by its name, and is ignored if that date is after now_ms. */
 struct own_backup *own_backups_last(const struct own_backups *own, int64_t now_ms);
 /* Follows the chain back from `last`. Returns the first backup that is truncated or damaged, or
  * whose predecessor is missing. NULL: the chain is complete, back to its full backup. */

@@ -45,7 +45,7 @@ static size_t find_chain(const struct own_chains *chains, const struct own_backu
     return chains->count;
 }
 
-/* An older release stored only its own clock's time. The newest entry has an agreed time. */
+/* Older releases stored only the local clock. For them, use the newest entry's time if later. */
 static int64_t agreed_ms_of(const struct backup_head *head)
 {
     if (head->number != 0) {
@@ -116,8 +116,8 @@ void own_chains_free(struct own_chains *chains)
 
 /* ---- the histories ---- */
 
-/* Whether nothing explains why a backup has other records than the log. A restore explains it by a
- * new epoch. An old copy of the node that was put back does too: its entries there are newer. */
+/* Whether a backup that differs from the log shows that the log was changed. It does not after a
+ * restore (a new epoch), or after an old copy of the node was put back (the entries are newer). */
 static bool is_unexplained(
     const struct state_identity *node, const struct backup_head *head, struct log_reader *log)
 {
@@ -126,8 +126,8 @@ static bool is_unexplained(
         log_reader_status(log) == STATUS_OK;
 }
 
-/* Each backup is compared with the next newer one that is proven, so no record is hashed twice.
- * False: the comparison needs another step. */
+/* Finds whether the log continues this backup. It hashes only up to the next newer backup that has
+ * passed this test, so no record is hashed twice. False: the comparison needs another step. */
 static bool compare_link(struct own_chains *chains, const struct own_backup *link,
     const struct journal_reader *reader, enum chain_history *history)
 {
@@ -156,7 +156,7 @@ static bool compare_link(struct own_chains *chains, const struct own_backup *lin
     return true;
 }
 
-/* A backup that was added by hand counts too, because it needs the earlier ones of its chain. */
+/* Backups saved by hand are compared too, because they need the earlier ones of their chain. */
 bool own_chains_compare(struct own_chains *chains, const struct journal_reader *reader)
 {
     bool has_worked = false;
@@ -166,7 +166,7 @@ bool own_chains_compare(struct own_chains *chains, const struct journal_reader *
         if (chain->history != HISTORY_CONTINUED || !link->has_head) {
             continue;
         }
-        /* An incremental backup was compared with its predecessor when it was made. */
+        /* Skip the predecessor of a good increment: the two were compared when that was made. */
         has_worked = chains->newer == NULL || chains->newer->previous != link;
         if (has_worked && !compare_link(chains, link, reader, &chain->history)) {
             return true;

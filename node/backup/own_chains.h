@@ -28,8 +28,8 @@ struct own_chains {
     /* Private. */
     const struct own_backups *own;
     size_t next;                      /* The backup that is being compared. */
-    const struct backup_head *proven; /* The oldest one that the log is known to continue. */
-    const struct own_backup *newer;   /* The backup of `proven`. */
+    const struct backup_head *proven; /* Of the oldest backup that the log is known to continue. */
+    const struct own_backup *newer;   /* The backup whose head is `proven`. */
     struct backup_digest digest;
 };
 

@@ -10,12 +10,12 @@
 
 enum { BACKUP_FINDINGS_MAX = 64 };
 
-/* Describes a chain, unless it is an intact one of this node or belongs to another member. */
+/* A backup chain to report. This node's intact chains and those of other members are left out. */
 struct backup_finding {
     char name[NAME_MAX + 1]; /* The name of the chain's last backup, in UTF-8. */
     uint8_t full_id[SHA256_SIZE];
     uint64_t last_index;
-    Zhurnal__V1__LeftReason reason; /* UNSPECIFIED: an intact chain of a removed member. */
+    Zhurnal__V1__LeftReason reason; /* UNSPECIFIED if it is an intact chain of a removed member. */
 };
 
 struct backup_findings {

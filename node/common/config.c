@@ -47,7 +47,6 @@ static bool parse_level(const struct ini_line *line, void *field)
     return logline_parse_level(line->value, field);
 }
 
-/* Parses the kind and the name of a caller's certificate, for example "operator duty". */
 static bool parse_refused(const struct ini_line *line, void *field)
 {
     enum { KIND_SIZE = 16 };

@@ -50,7 +50,7 @@ struct node_config {
     /* There is a configuration file. Such a node never creates a cluster at its start. */
     bool from_file;
     const char *path;                  /* The path of that file. Borrowed. */
-    char configured[CONFIG_KEYS_SIZE]; /* What that file set at the start: see config_keys.h. */
+    char configured[CONFIG_KEYS_SIZE]; /* The file's keys and values at the start: config_keys.h. */
     char data[DIRECTORY_PATH_SIZE];
     struct config_listen listen[CONFIG_LISTEN_MAX];
     unsigned listen_count;
@@ -63,7 +63,7 @@ struct node_config {
     int64_t prefer_after_ms;
     struct config_peer peers[CONFIG_PEERS_MAX];
     unsigned peer_count;
-    struct config_listen metrics; /* An empty host: no metrics. */
+    struct config_listen metrics; /* Where metrics are served. An empty host: nowhere. */
     char authority[DIRECTORY_PATH_SIZE];
     char certificate[DIRECTORY_PATH_SIZE];
     char key[DIRECTORY_PATH_SIZE];
@@ -81,7 +81,6 @@ struct node_config {
 
 extern const struct config_key node_config_keys[];
 
-/* Sets the defaults. */
 void config_init(struct node_config *config);
 
 /* Call config_init() first. A node may run with config only if file->faults stays 0. */

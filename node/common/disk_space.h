@@ -13,13 +13,13 @@
 /* A disk with fewer free bytes than this counts as nearly full. */
 #define DISK_SPACE_LITTLE (UINT64_C(1) << 30)
 
-/* Zeroed at first. */
+/* The last measurement of the disk. Zero it before its first use. */
 struct disk_space {
     struct pool_job job; /* Private. */
     uint64_t size;       /* In bytes. 0: not known yet. */
     uint64_t left;
     bool lacks_inodes;
-    const char *path; /* Private, like the next fields. */
+    const char *path; /* The directory to measure. It and the fields below are private. */
     uint64_t next_ms;
     bool asking;
     uint64_t asked_size, asked_left; /* The pool's thread writes these results. */

@@ -18,7 +18,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-/* Permissions are not enough: root could read and write any user's directory. */
+/* This compares the owner, because file permissions would not stop root in another's directory. */
 int store_check_owner(const char *path, struct error *err)
 {
     struct stat st;
@@ -122,7 +122,7 @@ static int check_founding(struct store *store, struct log_reader *reader, struct
                       store->path);
 }
 
-/* A node flushes term and vote before it writes any entry of that term. */
+/* Fails if the log has a newer term than the state file, which is always flushed first. */
 static int check_promises(
     const struct store *store, const struct log_bounds *bounds, struct error *err)
 {
@@ -188,7 +188,7 @@ static int check_last_end(const struct store *store, struct error *err)
         : error_set(err, STATUS_IO, "cannot rename %s: %s", bad_page, strerrordesc_np(errno));
 }
 
-/* This start has filled LMDB, so the next crash on a page counts as the first one again. */
+/* Forgets an earlier crash on a page of the log, because this start has written to LMDB. */
 static void forget_last_end(const struct store *store)
 {
     char tried[DIRECTORY_PATH_SIZE];
@@ -245,8 +245,8 @@ static int open_views(struct store *store, size_t map_size, struct error *err)
     if (status != STATUS_OK) {
         return status;
     }
-    /* The power often fails twice. So the views are marked as flushed before the first write, which
-     * could otherwise clear that mark, and from the beginning of a rebuild. */
+    /* A second power cut often follows. So mark the views as flushed now, to survive it: before the
+     * first write, which could otherwise clear that mark, and at the start of a rebuild. */
     struct views *views = &store->journal.views;
     if ((views->may_be_clean || store->applied == 0) &&
         views_make_flushed(views) == STATUS_VIEWS_DAMAGED) {
@@ -269,10 +269,10 @@ static void close_data(struct store *store, bool broken)
     log_files_close(&store->log_files);
 }
 
-/* A node applies only entries that it has flushed. So if trusted views have applied an index that
- * the log lacks, the log has lost it. For example, a flipped bit in LMDB's newer meta page undoes
- * the newest transaction, and nothing else shows it. The views stay as they are, so that the next
- * start finds the same. */
+/* Fails if the views have applied an index that the log lacks. A node applies only flushed entries,
+ * so the log has lost it. For example, a flipped bit in LMDB's newer meta page undoes the newest
+ * transaction, and nothing else shows it. The views stay as they are, so that the next start finds
+ * the same. */
 static int check_applied(
     const struct store *store, const struct log_bounds *bounds, struct error *err)
 {
@@ -285,7 +285,8 @@ static int check_applied(
         store->path, bounds->last_index, store->applied, DAMAGED_LOG_ADVICE);
 }
 
-/* A full disk does not prevent the start: the node still answers reads, and hands over the lead. */
+/* Makes the first writes to the log and the state. A full disk does not prevent the start: the node
+ * still answers reads, and hands over the lead. */
 static int renew(struct store *store, struct error *err)
 {
     int status = log_resume(&store->log, &store->state);
@@ -347,7 +348,7 @@ static int open_data(struct store *store, const struct store_options *options, s
     if (status != STATUS_OK) {
         close_data(store, false);
     }
-    if (store->rebuild_to < bounds.committed) { /* A joining node knows a later index. */
+    if (store->rebuild_to < bounds.committed) { /* A joining node may have set a later one. */
         store->rebuild_to = bounds.committed;
     }
     return status;
@@ -379,8 +380,8 @@ static unsigned loss_of(const struct store *store, int status)
     return status == STATUS_PRECONDITION ? STATE_LOG_LOST | STATE_PROMISES_LOST : STATE_WHOLE;
 }
 
-/* An uncertain end of the log needs a term above all terms in which the node has promised anything.
- * A node that has lost its promises knows no such term, so it counts the end as lost. */
+/* Marks the log as lost. A node that is unsure of its log's end must enter a term above all that it
+ * has been in. A node that has lost its term and vote knows no such term. */
 static int lose_end(struct store *store, struct error *err)
 {
     int status = state_mark(&store->state, store->state.loss | STATE_LOG_LOST);

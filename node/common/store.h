@@ -36,7 +36,7 @@ struct store {
         size_t size;
     } members;
     struct error scrub_failure; /* Why this start could not scrub the log. Its text may be empty. */
-    size_t log_map;             /* As in struct store_options. */
+    size_t log_map; /* The largest size of the log's database, from struct store_options. */
     bool open;
 };
 
@@ -66,8 +66,8 @@ int store_scrub(struct store *store, struct error *err);
 /* Opens and checks the log of an open store again, after its files were closed. */
 int store_reopen_log(struct store *store, struct error *err);
 
-/* Notes the loss, so that the node gets its data back from the other members. Returns false if
- * there are no other members, or if nothing was lost. */
+/* Notes on disk what was lost (enum state_loss), so that the node gets it back from the other
+ * members. Returns false if there are no other members, or if nothing was lost. */
 bool store_lose(struct store *store, unsigned loss);
 /* Logs what is wrong with the write-ahead file. STATUS_DENIED: the end of the log is uncertain, and
  * there is no other voter to resolve that. */

@@ -63,12 +63,13 @@ static bool has_other_voters(struct store *store)
 
 /* ---- an uncertain end ---- */
 
-/* Reads the log, and not the file `members`: the node waits for the voters that its log names. */
+/* Fails if there is no other voter. This reads the log, and not the file `members`, because the
+ * node waits for the voters that its log names. */
 static int check_uncertainty(const struct store *store, struct error *err)
 {
     struct log_reader reader;
     struct record newest;
-    uint64_t epoch; /* It is an old epoch while a new node catches up. */
+    uint64_t epoch; /* Not checked: it may be an old epoch while a new node catches up. */
     log_reader_open(&reader, &store->log);
     uint64_t last = log_bounds(&reader).last_index;
     bool others = log_find_membership(&reader, &newest) &&
@@ -131,8 +132,8 @@ bool store_lose(struct store *store, unsigned loss)
         state_mark(&store->state, store->state.loss | loss) == STATUS_OK;
 }
 
-/* Keeps two damaged logs. The newest may have entries that no other member has. If the newest is an
- * unfinished copy, the first may. The others are deleted, or a bad machine would fill its disk. */
+/* Sets the log aside, and keeps two damaged logs: the newest and the first. Either may have entries
+ * that no member has, as the newest may be an unfinished copy. More could fill the disk. */
 static int put_away(const char *path, struct error *err)
 {
     static const char *const files[] = {LOG_FILE_NAMES};

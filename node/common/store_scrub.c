@@ -1,5 +1,5 @@
-/* Scrubs the log while the node starts, if an erasure record is newer than the log's scrubbed
- * index. The node starts even if the scrub fails. */
+/* Removes erased texts from the log (a "scrub") while the node starts, if the log still has some
+ * that an erasure record covers. The node starts even if the scrub fails. */
 #include "base/steady_clock.h"
 #include "base/systemd.h"
 #include "journal/erasure/scrub.h"
@@ -63,7 +63,7 @@ static int catch_up(struct store *store, struct error *err)
     return STATUS_OK;
 }
 
-/* Removes an unfinished copy. If LMDB has crashed in it, each later start would crash too. */
+/* Removes an unfinished copy of the log. Fails if LMDB crashed in it, to avoid a crash loop. */
 static int clear(const char *path, struct error *why)
 {
     char bad_page[DIRECTORY_PATH_SIZE];
@@ -126,12 +126,12 @@ int store_scrub(struct store *store, struct error *err)
     }
     const int cleared = clear(path, &why);
     if (store->state.loss != STATE_WHOLE) {
-        return STATUS_OK; /* The log may lack what the views have applied. */
+        return STATUS_OK; /* No scrub: an incomplete log may lack what the views have applied. */
     }
     const bool catches_up = scrub_may_become_due(&store->log, store->applied);
     int status = catches_up ? catch_up(store, err) : STATUS_OK;
     if (status == STATUS_OK) {
-        /* If the views prove damaged here, this start fails later, and the next rebuilds them. */
+        /* A failure is ignored: damaged views fail this start later, and the next rebuilds them. */
         (void)scrub_due(&store->log, &store->journal, &erasure_record);
     }
     if (erasure_record > 0 && cleared != STATUS_OK) {

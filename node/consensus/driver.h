@@ -30,12 +30,12 @@
 enum {
     DRIVER_INFLIGHT_ENTRIES = 4096,
     DRIVER_SNAPSHOT_EACH = 20000,
-    /* The tail holds some seconds of a busy day. Older entries are read from the disk. */
+    /* Bytes of recent entries in memory: seconds of a busy day. Older ones are read from disk. */
     DRIVER_TAIL_BYTES = 4 << 20,
-    /* Bytes kept even if nobody lacks them: a follower needs them when it becomes the leader. */
+    /* Bytes of entries kept even if all members have them, in case this node becomes the leader. */
     DRIVER_TAIL_MIN_BYTES = 64 << 10,
     DRIVER_MEMBERS_MAX = 16,
-    DRIVER_PREFER_DOUBLINGS = 6, /* How often failed attempts double prefer_after_ms. */
+    DRIVER_PREFER_DOUBLINGS = 6, /* Failed handovers double prefer_after_ms this often at most. */
 };
 
 struct driver;
@@ -48,7 +48,7 @@ struct driver_options {
     bool slow_links;
     unsigned election_timeout_ms;
     unsigned heartbeat_ms;
-    /* A leader hands over to this member when it has been fit for this time. 0: to none. */
+    /* A leader hands over to `prefer` (0: nobody) once that member was fit for prefer_after_ms. */
     uint64_t prefer, prefer_after_ms;
     unsigned inflight_entries;
     unsigned snapshot_each;
@@ -67,7 +67,7 @@ struct driver_write {
     struct record *repaired;
     size_t repaired_count;
     struct driver_write *next; /* The borrower may use it for a queue of its own. */
-    /* Private to the driver. */
+    /* The fields below are private to the driver. */
     struct driver_write *queued;
     bool pulled, found_disk_idle;
     struct payload **payloads;
@@ -96,10 +96,10 @@ struct driver_hooks {
     void (*moved)(void *arg);
     /* Notes what this node has lost (enum state_loss, combined) on stable storage. */
     int (*mark)(void *arg, unsigned loss);
-    /* Notes on stable storage that the end of the log is no longer uncertain. */
+    /* Notes on stable storage that the log is known not to have lost its last entries. */
     int (*end_uncertainty)(void *arg);
-    /* The process must end and be started again, to get back what it has lost, or because it has it
-     * back. `why` is borrowed until the hook returns. */
+    /* The process must end and be started again: either to fetch lost data from other members, or
+     * because that fetching is complete. `why` is borrowed until the hook returns. */
     void (*restart)(void *arg, const char *why);
     /* The process must end, because going on could lose entries or votes. STATUS_CORRUPT and
      * STATUS_UNIMPLEMENTED: the log cannot be used, and a restart does not help.
@@ -111,13 +111,13 @@ struct driver_hooks {
 /* The surroundings of the driver. All pointers are borrowed until driver_destroy(). */
 struct driver_world {
     struct log *log; /* Not empty: founding writes index 1. */
-    uint64_t term;   /* From the state file. */
-    uint64_t vote;   /* From the state file. */
-    /* From the state file. Unless it is 0, the driver does not start the core. It fetches the log
-     * from the other members and then asks for a restart. The log may be empty. */
+    uint64_t term;   /* The current Raft term, from the state file. */
+    uint64_t vote;   /* The node that got this node's vote in that term, from the state file. */
+    /* What the node has lost (enum state_loss). Unless it is 0, the driver does not start libraft,
+     * but fetches the log from other members and asks for a restart. The log may be empty. */
     unsigned loss;
     bool is_uncertain;    /* From the state file: the log may have lost its end. */
-    struct bytes members; /* The payload of a membership record, for a node with losses. */
+    struct bytes members; /* A membership record's payload: whom to ask if `loss` is not 0. */
     const struct driver_hooks *hooks;
     void *arg; /* Passed to each hook. */
 };
@@ -203,8 +203,8 @@ void driver_transfer(struct driver *driver, uint64_t node);
 
 /* Changes the option `prefer`. The time of prefer_after_ms begins anew. */
 void driver_prefer(struct driver *driver, uint64_t node);
-/* While this node is unwell, it does not offer to lead: neither as the preferred member, nor in the
- * place of a slow leader. */
+/* The caller sets `unwell` while this node should not lead. It then does not offer to lead: neither
+ * as the preferred member, nor in the place of a slow leader. */
 void driver_tell_unwell(struct driver *driver, bool unwell);
 
 /* Reports how long committed entries have just waited for apply. */
@@ -227,22 +227,22 @@ void driver_tell_difference(struct driver *driver, uint64_t node, uint64_t index
 
 /* ---- how old this node's data may be ---- */
 
-/* Returns a "stamp": the time by hooks.boot_us. It is never 0, and greater with each call. */
+/* Returns a "stamp": a timestamp by hooks.boot_us. It is never 0, and greater with each call. */
 uint64_t driver_stamp(struct driver *driver);
 
 /* How fresh this node's data is. Stamps are 0 until a leader confirms one, and never decrease. */
 struct driver_fresh {
-    /* Every entry that any node acknowledged or showed before this stamp is at or below this index,
-     * which is committed. */
+    /* `stamp` is a time from driver_stamp(). Every entry that any node acknowledged or showed
+     * before that time is at or below `index`, which is committed. */
     uint64_t stamp, index;
-    /* The stamp for which that is true of the index from driver_tell_applied(). */
+    /* The same kind of time, for the index that was passed to driver_tell_applied(). */
     uint64_t applied;
 };
 struct driver_fresh driver_fresh(struct driver *driver);
-/* Gives `applied` a value until a leader confirms one, if the caller knows it from elsewhere. */
+/* Sets driver_fresh.applied to a time known from elsewhere, until a leader confirms one. */
 void driver_tell_fresh(struct driver *driver, uint64_t stamp);
 
-/* Asks to have the present time confirmed without waiting for a heartbeat. hooks.moved announces
+/* Asks for a newer driver_fresh() at once, without waiting for a heartbeat. hooks.moved announces
  * the answer. The question may be lost. */
 void driver_hurry(struct driver *driver);
 
@@ -262,8 +262,8 @@ struct driver_status {
     uint64_t install_to;       /* While entries are fetched in bulk: the last one; else 0. */
     uint64_t successor;        /* The member that driver_transfer() named, during the handover. */
     unsigned loss;             /* What this node has lost and is getting back. */
-    bool is_uncertain;         /* Its log may have lost its end, so it is careful with its vote. */
-    bool accepts;              /* driver_submit() takes entries. */
+    bool is_uncertain; /* The log may have lost its last entries, so the node delays its vote. */
+    bool accepts;      /* driver_submit() takes entries. */
 };
 struct driver_status driver_status(const struct driver *driver);
 
@@ -275,7 +275,7 @@ struct driver_member {
     unsigned loss;          /* The loss of data that this member reports. */
     uint64_t applied_index; /* How far it says that it has applied the log; 0: unknown. */
     bool answers;           /* It has answered this leader within an election time-out. */
-    bool awaited;           /* This node cannot get its log back before it has heard this member. */
+    bool awaited; /* This node needs this member's answer before it can copy the log, or vote. */
     /* The last index that the member has acknowledged. 0 if this node does not lead. */
     uint64_t match_index;
 };

@@ -9,12 +9,12 @@
 
 enum {
     MUCH_SLOWER_MS = 500, /* A leader is slow if it needs this much longer, and twice as long. */
-    SLOW_FOR_MS = 20000,  /* It hands over when it has been slow for this time. */
+    SLOW_FOR_MS = 20000,  /* A leader hands over when it has been slow for this time. */
     SLOW_DOUBLINGS_MAX = 6,
-    REMEMBERED_MS = 600000, /* How long it then keeps reporting its delay as a leader. */
+    REMEMBERED_MS = 600000, /* How long an ex-leader still reports the delay it had as leader. */
     FORGOTTEN_MS = 24 * 60 * 60 * 1000,
-    /* This many of its measurements must be newer than the first slow one. Then the followers have
-     * measured too, if they have become slow at the same time. */
+    /* A leader hands over only after this many measurements since it became slow. By then the
+     * followers have measured too, in case they became slow at the same time. */
     NEW_SAMPLES_MIN = DRIVER_DELAY_SAMPLES / 2 + 1,
 };
 
@@ -44,7 +44,7 @@ static void note_duration(struct driver *d, enum driver_work work, uint64_t ms)
     }
 }
 
-/* One flush finishes all writes that have waited for it. Only the first of them shows its time. */
+/* One flush finishes all waiting writes. Only the first is measured: the others seem instant. */
 void driver_time_write(struct driver *d, const struct driver_write *write)
 {
     const uint64_t took_ms = d->hooks->now_ms(d->arg) - d->wrote_ms;
@@ -59,8 +59,8 @@ void driver_tell_apply_time(struct driver *d, uint64_t ms)
     note_duration(d, DRIVER_WORK_APPLY, ms);
 }
 
-/* A loop that stalls once in a second is on time for most of its ticks, and yet delays most writes.
- * So only the latest tick of each second counts. */
+/* Only the longest delay of a tick in each second is measured. A loop that stalls once a second is
+ * on time for most of its ticks, and yet delays most writes. */
 void driver_time_tick(struct driver *d, uint64_t now_ms, uint64_t due_ms)
 {
     struct driver_delay *delay = &d->delay;
@@ -74,7 +74,8 @@ void driver_time_tick(struct driver *d, uint64_t now_ms, uint64_t due_ms)
     }
 }
 
-/* A stall of the loop may be a part of the other two times, so it is not added to them. */
+/* Returns the time of a flush plus that of apply, or the event loop's delay if that is greater. The
+ * loop's delay is not added, because the other two times may already include it. */
 static uint32_t measured_ms(const struct driver *d)
 {
     const struct driver_durations *of = d->delay.of;
@@ -93,8 +94,8 @@ uint32_t driver_delay_ms(const struct driver *d)
     return remembers ? delay->as_leader_ms : measured;
 }
 
-/* A follower has few timers. While its leader is slow, it ticks as often as a leader does, so that
- * both measure their event loops alike. */
+/* Notes the delay that a peer reports. A follower normally ticks rarely. While its leader is slow,
+ * it ticks as often as a leader does, so that both measure their event loops alike. */
 void driver_hear_delay(
     struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Frame *frame)
 {
@@ -112,7 +113,7 @@ static bool is_much_slower(uint64_t ms, uint64_t than_ms)
     return ms >= than_ms + MUCH_SLOWER_MS && ms >= 2 * than_ms;
 }
 
-/* The limits are half of is_much_slower()'s, so a member that gets the lead does not pass it on. */
+/* Half the thresholds of is_much_slower(), so a new leader does not count as slow at once. */
 bool driver_is_slower_than_self(const struct driver *d, const struct driver_peer *peer)
 {
     const uint64_t own_ms = measured_ms(d);
@@ -135,7 +136,7 @@ static const struct driver_peer *find_quickest(const struct driver *d, uint64_t 
     return best;
 }
 
-/* A disk that is slow again and again must not cause an election each time. */
+/* Keeps the delay for longer each time, so that a disk that is often slow causes few elections. */
 static void remember_delay(struct driver *d, uint64_t now_ms)
 {
     struct driver_delay *delay = &d->delay;

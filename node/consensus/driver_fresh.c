@@ -19,7 +19,7 @@ uint64_t driver_stamp(struct driver *d)
     return d->fresh.last_stamp;
 }
 
-/* A node that has not heard the others may run on old data, so its term proves nothing. */
+/* False until the others have answered after a start: the term may be from an old copy of data. */
 static bool has_a_term(const struct driver *d)
 {
     return d->loss == 0 && !d->failed && driver_takes_part(d);
@@ -32,7 +32,8 @@ static bool leads(const struct driver *d)
 
 /* ---- this node's own stamps ---- */
 
-/* Under load, apply never reaches the newest confirmed index. So an older one is awaited too. */
+/* Advances fresh.applied. Under load, apply never reaches the newest confirmed index, so an older
+ * one is kept in fresh.awaited. */
 static void note_applied(struct driver *d)
 {
     if (d->fresh.newest.index <= d->applied_index) {
@@ -57,9 +58,9 @@ static bool take(struct driver *d, struct driver_confirmed confirmed)
 
 /* ---- the leader ---- */
 
-/* Whether the commit index covers all that was acknowledged before this stamp of the leader. The
- * asker counts as having seen it. A new leader does not know at first how much of its log is
- * committed. */
+/* Whether the commit index covers all that was acknowledged before this timestamp of the leader.
+ * Most voters must have seen it; `asker` counts as one of them. A new leader must also have
+ * committed the log that it had when elected. */
 static bool may_confirm(const struct driver *d, uint64_t stamp, const struct driver_peer *asker)
 {
     unsigned count = driver_is_voter(d, d->options.node);
@@ -102,8 +103,8 @@ static void confirm_arrival(
     }
 }
 
-/* With five voters the newest stamp is seldom confirmed before the next one comes. So an older one
- * is kept until it is. */
+/* Confirms a peer's timestamps. With five voters the newest one is seldom confirmed before the next
+ * one comes, so an older one stays in `kept` until it is confirmed. */
 static void confirm_peer(struct driver *d, struct driver_peer *peer)
 {
     struct driver_peer_stamps *s = &peer->stamps;
@@ -120,7 +121,8 @@ static bool waits_in_a_hurry(const struct driver_peer *peer)
     return peer->stamps.hurried.stamp > peer->stamps.confirmed.stamp;
 }
 
-/* A follower cannot apply the confirmed index before it knows that it is committed. */
+/* Answers the followers whose reads wait for a confirmed timestamp. A heartbeat tells them the
+ * commit index too, because they cannot apply up to the confirmed index without it. */
 static void answer_the_hurried(struct driver *d)
 {
     bool untold = false;
@@ -174,7 +176,7 @@ void driver_stamp_frame(
     }
 }
 
-/* Returns 0 for a stamp from an earlier start of this node, whose clock may have been ahead. */
+/* Returns an echoed timestamp, or 0 if it is of an earlier start, whose clock may be ahead. */
 static uint64_t own_stamp(
     const struct driver *d, const Zhurnal__Peer__V1__Frame *frame, uint64_t stamp)
 {

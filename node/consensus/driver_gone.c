@@ -13,7 +13,7 @@
 
 enum {
     TURNS_IN_HEARTBEAT = 2,
-    FIRST_OF_TURN = 5, /* The first voter waits this part of a turn, for the others to notice. */
+    FIRST_OF_TURN = 5, /* The first voter waits 1/5 of a turn, so the others notice the loss too. */
 };
 
 static uint64_t turn_ms(const struct driver *d)
@@ -21,7 +21,7 @@ static uint64_t turn_ms(const struct driver *d)
     return d->options.heartbeat_ms / TURNS_IN_HEARTBEAT;
 }
 
-/* Returns how many voters have their turns before this one. Node 0 comes after all. */
+/* Returns how many voters ask for pre-votes before `node`. For node 0 it counts them all. */
 static unsigned place_of(const struct driver *d, uint64_t node)
 {
     const struct raft_configuration *c = &d->raft.configuration;
@@ -112,7 +112,7 @@ void driver_hear_rival(
     if (behind && !d->gone.gives_way) {
         take_turn_in(d, 0);
     } else if (equal ? place_of(d, rival) < place_of(d, d->options.node) : !behind) {
-        /* This node gives way in all later turns too: a round trip may outlast a round of turns. */
+        /* Stop asking for good: the rival's answers may take longer than one cycle of turns. */
         d->gone.gives_way = true;
         d->gone.due_ms = 0;
     }

@@ -82,8 +82,8 @@ void driver_pulled_piece_written(struct driver *d, const struct driver_write *wr
 
 /* ---- fetching entries ---- */
 
-/* The first piece begins with an entry that is committed here. Otherwise nothing would show that
- * the leader's log goes on from this one. */
+/* Returns the first index to fetch. The first request includes one entry that is committed here, to
+ * check that the leader's log continues this node's log. */
 static uint64_t first_wanted(const struct driver *d)
 {
     bool compares = !d->install.compared && d->install.position > 0;
@@ -96,7 +96,7 @@ void driver_pursue_install(struct driver *d)
         d->hooks->now_ms(d->arg) < d->install.retry_ms) {
         return;
     }
-    /* All writes are done, so the log on disk is complete, and the tail is not needed. */
+    /* No write is pending, so the log on disk is complete, and entries in memory are not needed. */
     if (d->install.position < d->marker && d->loss == 0) {
         d->install.position = d->marker;
     }
@@ -173,7 +173,7 @@ static struct driver_write *make_pulled_write(const struct record *records, size
     return write;
 }
 
-/* The newest committed membership among the fetched entries belongs to the marker. */
+/* Sets memberships.marked to the newest committed membership record among the fetched entries. */
 static void note_memberships(
     struct driver *d, const struct record *records, size_t count, uint64_t committed)
 {

@@ -12,8 +12,8 @@ void driver_fail_log(struct driver *d, uint64_t index, int status)
     struct error err;
     log_explain(d->log, index, status, &err);
     d->failed = true;
-    /* The next start checks whether the node can do without the record. It does not check that
-     * while the node is getting lost data back, because the log is then copied anew. */
+    /* After damage, restart: the next start checks whether the node can do without the record.
+     * While lost data is being fetched it would not check that, as the log is then copied anew. */
     if (status == STATUS_CORRUPT && d->loss == 0) {
         d->hooks->restart(d->arg, err.text);
     } else {
@@ -243,7 +243,7 @@ int driver_take_entries(
         memberships_truncate(&d->memberships, first);
         d->present_is_old = true;
     }
-    /* The core returns entries of the array that the step was given, or a barrier of its own. */
+    /* The new entries are either part of input->entries, or an empty entry that libraft made. */
     const struct driver_entry *sources = NULL;
     if (input->count > 0 && entries >= input->entries && entries < input->entries + input->count) {
         sources = input->sources + (entries - input->entries);

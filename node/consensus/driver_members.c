@@ -20,9 +20,9 @@ struct driver_peer *driver_find_peer(struct driver *d, uint64_t node)
     return NULL;
 }
 
-/* Returns a free slot for a peer, or that of a former member. A new node steps through all old
- * memberships, in which the present members are missing. So the leader and each connected peer keep
- * their slots: nobody would tell the driver again that they are connected. */
+/* Returns a free slot for a peer, or that of a former member. The leader and connected peers keep
+ * their slots, because nobody would tell the driver again that they are connected. A new node would
+ * otherwise evict them while it replays old memberships, which lack them. */
 static struct driver_peer *make_room(struct driver *d)
 {
     if (d->peer_count < DRIVER_PEERS_MAX) {
@@ -229,8 +229,8 @@ int driver_check_membership(
     return status;
 }
 
-/* A leader may change the membership only when an entry of its own term is committed. The core
- * writes one only if older entries wait. */
+/* Appends an empty entry if the log has none of this term. A leader may change the membership only
+ * after committing one, and libraft writes one only if older entries are uncommitted. */
 static void begin_term(struct driver *d)
 {
     if (driver_term_of(d, tail_last(&d->tail)) == d->raft.current_term) {
@@ -240,7 +240,7 @@ static void begin_term(struct driver *d)
         .kind = RECORD_BARRIER, .payload = payload_create(NULL, 0)};
     uint64_t index;
     if (barrier.payload != NULL) {
-        (void)driver_submit(d, &barrier, 1, &index); /* If it fails, the next change tries again. */
+        (void)driver_submit(d, &barrier, 1, &index); /* A failure is retried at the next change. */
     }
     payload_unref(barrier.payload);
 }

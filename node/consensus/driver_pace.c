@@ -1,5 +1,5 @@
-/* How often a leader with slow links sends heartbeats (rule 34). They are nearly all that an idle
- * cluster sends, so they are as rare as every member can bear. */
+/* How often a leader on a slow network sends heartbeats (rule 34 of consensus.md). They are nearly
+ * all that an idle cluster sends, so the interval is the longest that all members allow. */
 #include "base/links.h"
 #include "node/consensus/driver_private.h"
 
@@ -7,9 +7,9 @@ static unsigned needed_by(struct driver *d, const struct driver_peer *peer)
 {
     raft_index match;
     if (raft_match_index(&d->raft, peer->node, &match) != 0) {
-        return links_timers(true)->rest_ms; /* A peer that is no member gets no heartbeats. */
+        return links_timers(true)->rest_ms; /* A non-member needs none: the longest interval. */
     }
-    /* A read at a follower may wait to hear of a commit. */
+    /* Use the short interval also if a read at the follower may be waiting to hear of a commit. */
     if (peer->has_fast_links || peer->commit_told < d->raft.commit_index) {
         return links_timers(false)->heartbeat_ms;
     }

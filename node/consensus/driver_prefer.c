@@ -30,7 +30,7 @@ uint32_t driver_offer(const struct driver *d)
     return reached;
 }
 
-/* A successor that reaches fewer voters than this leader would leave one without entries. */
+/* Whether the successor reaches as many voters as this leader. If not, one would get no entries. */
 static bool reaches_enough(const struct driver *d, uint32_t offer, uint64_t now_ms)
 {
     uint32_t answering = 0;

@@ -57,8 +57,8 @@ bool driver_is_voter(const struct driver *d, uint64_t node)
     return membership_votes(&d->raft.configuration, node);
 }
 
-/* The core does not begin an election before all writes are done, and on a full or hanging disk
- * they may never be done. */
+/* A node with a stuck write cannot lead: libraft begins no election before all writes are done, and
+ * on a full or hanging disk they may never be done. */
 bool driver_could_lead(const struct driver *d)
 {
     uint64_t patience_ms = 2 * (uint64_t)d->options.election_timeout_ms;
@@ -114,7 +114,7 @@ bool driver_may_vote(
 {
     bool again = request->term == d->raft.current_term && d->raft.voted_for == candidate;
     bool spent = !request->pre_vote && request->term <= d->spent_term && !again;
-    /* The core would grant this pre-vote, and the two nodes would then split the vote. */
+    /* A candidate refuses its rival's pre-vote, or the two nodes would split the vote. */
     bool is_rival = request->term == d->raft.current_term && driver_can_still_win(d);
     return !spent && !is_rival && may_elect(d) &&
         is_newest(d, request->last_log_term, request->last_log_index);
@@ -139,7 +139,7 @@ void driver_ask_all(struct driver *d)
 
 void driver_begin_asking(struct driver *d, const struct log_bounds *bounds)
 {
-    /* An older version did not store write_term, which is at least last_term. */
+    /* Older versions stored no write_term. last_term is used then, which is a lower bound. */
     d->flushed = (struct driver_promise){
         .write_term = bounds->write_term > 0 ? bounds->write_term : bounds->last_term,
         .last_index = bounds->last_index,
@@ -165,8 +165,8 @@ void driver_note_connected(struct driver *d, struct driver_peer *peer, bool conn
     }
 }
 
-/* A member that is ahead is asked all the time, to hear how far its log is. If it does not answer
- * for an election time-out, it does not count any more. */
+/* Repeats the start-up question. A member whose log is ahead is asked all the time, to learn where
+ * its log ends. If it does not answer for an election time-out, it does not count any more. */
 void driver_pursue_asking(struct driver *d)
 {
     uint64_t now_ms = d->hooks->now_ms(d->arg);
@@ -193,8 +193,8 @@ void driver_pursue_asking(struct driver *d)
     }
 }
 
-/* Answers the question of a member that has started. Until then that member takes no entries. So
- * those that were sent to it are lost, and those in its outbox would only delay the answer. */
+/* Answers a member's start-up question. Without the answer that member takes no entries. So those
+ * sent to it are lost, and those in its outbox are dropped, as they would only delay the answer. */
 static void answer(struct driver *d, struct driver_peer *peer, uint64_t question)
 {
     if (peer->loss != 0 || question != peer->question) {
@@ -225,8 +225,8 @@ static void answer(struct driver *d, struct driver_peer *peer, uint64_t question
 
 /* ---- answers ---- */
 
-/* The core takes over a term from messages only: from the request of a candidate without entries,
- * which it refuses. */
+/* Makes libraft enter a term. It takes a term only from a message, so this fakes a vote request
+ * from a candidate with an empty log, which it refuses. */
 static void enter_term(struct driver *d, uint64_t from, uint64_t term)
 {
     struct raft_message message = {
@@ -269,14 +269,14 @@ static void take_answer(
         return;
     }
     if (d->is_uncertain && peer->newest.term < d->raft.current_term) {
-        return; /* The peer may still commit with a forgotten acknowledgement, so ask again. */
+        return; /* Ask again: in its old term the peer may still count a write that is lost here. */
     }
     peer->hearing = DRIVER_AHEAD;
-    /* This node may take entries now, and its next question makes the leader send them. */
+    /* Ask again at once: this node may take entries now, and asking makes the leader send them. */
     d->ask_ms = d->hooks->now_ms(d->arg);
-    /* A member that was silent is asked again. A term that it has entered since its first answer
-     * began after this node's start, so no forgotten vote is in it. A candidate with a slow disk is
-     * silent before each of its terms, and would otherwise never get this vote. */
+    /* Only a member's first answer raises spent_term. A term that it entered later began after this
+     * node's start, so this node cannot have voted in it. Otherwise a candidate with a slow disk,
+     * which goes silent and is asked again before each term, would never get this vote. */
     if (!peer->has_told_term && peer->newest.term > d->spent_term) {
         d->spent_term = peer->newest.term;
     }

@@ -74,7 +74,7 @@ static void learn_members(struct driver *d, const Zhurnal__Peer__V1__Remembered 
 
 /* ---- which term ---- */
 
-/* Enters a term. In a new term the vote counts as spent: this node may have given it already. */
+/* Enters a term and votes for itself, because this node may have voted in it and forgotten that. */
 static bool enter(struct driver *d, uint64_t term)
 {
     if (term == d->raft.current_term && d->raft.voted_for != 0) {
@@ -98,7 +98,7 @@ int driver_begin_resync(struct driver *d, const struct driver_world *world,
     if (status != STATUS_OK) {
         return error_set(err, status, "it is not known who the other members are");
     }
-    /* The core reads these fields only when it starts. The checks of messages use them. */
+    /* libraft does not run now. These fields are set for the checks of incoming messages. */
     d->raft.current_term = world->term;
     d->raft.voted_for = world->vote;
     d->loss = world->loss;
@@ -106,7 +106,7 @@ int driver_begin_resync(struct driver *d, const struct driver_world *world,
     d->memberships.marked = bounds->membership_index;
     tail_init(&d->tail, bounds->last_index + 1);
     driver_begin_asking(d, bounds);
-    /* `state` may be older than the log. The node was in the log's newest term. */
+    /* The state file may be older than the log. If so, enter the log's newest term. */
     bool entered = d->flushed.write_term <= world->term || enter(d, d->flushed.write_term);
     return entered ? STATUS_OK : error_set(err, STATUS_IO, "term and vote cannot be written");
 }
@@ -152,7 +152,7 @@ static bool find_term(const struct driver *d, uint64_t *term)
 
 /* ---- copying ---- */
 
-/* The last entry is always fetched, so that what this node has after it is removed. */
+/* Starts to copy the leader's log. Its last entry is always fetched, to cut off what follows. */
 static void copy_from(struct driver *d, const Zhurnal__Peer__V1__Remembered *log)
 {
     d->resync_committed = log->committed;
@@ -184,8 +184,8 @@ void driver_resync_answered(
     if (busy || !find_term(d, &term) || !enter(d, term)) {
         return;
     }
-    /* A log that ends below the marker lacks committed entries, so this node waits until it
-     * grows. */
+    /* Copy only from a leader whose log reaches the commit index saved here. A shorter log lacks
+     * committed entries, so this node waits until it grows. */
     bool leads =
         answer->last_index > 0 && answer->last_index >= d->marker && peer->newest.term >= term;
     if (leads && enter(d, peer->newest.term)) {

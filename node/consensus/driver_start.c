@@ -88,7 +88,7 @@ static int load(struct driver *d, struct log_reader *reader, uint64_t last, stru
         struct record record;
         uint64_t index = loaded->start_index + i;
         if (!log_read(reader, index, &record)) {
-            int failed = log_reader_status(reader); /* The log has no gaps. */
+            int failed = log_reader_status(reader); /* A missing record is damage too. */
             return log_explain(d->log, index, failed != STATUS_OK ? failed : STATUS_CORRUPT, err);
         }
         int status = load_entry(d, &record, &loaded->entries[i]);
@@ -159,8 +159,8 @@ static int start_core(struct driver *d, const struct log_bounds *bounds, uint64_
     d->memberships.marked = bounds->membership_index;
     d->present_is_old = true;
     tail_init(&d->tail, bounds->last_index + 1);
-    /* With a snapshot at index 1 the core would never send entries to an empty follower. Without
-     * one it finds by itself that index 1 is committed. */
+    /* Give libraft no snapshot at index 1: with it, it would never send entries to an empty
+     * follower. Without one it finds by itself that index 1 is committed. */
     if (bounds->committed >= 2) {
         metadata.index = bounds->committed;
         metadata.configuration_index = bounds->membership_index;

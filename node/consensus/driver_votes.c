@@ -9,10 +9,10 @@
 enum {
     /* One stall of a disk must not delay the next election for minutes. */
     WRITE_COUNTED_MAX_MS = 5000,
-    /* A node without a leader waits longer by this factor times its last write of a vote. */
+    /* Without a leader, the time-out grows by 2 to 10 times the duration of the last vote write. */
     WRITES_WAITED_MIN = 2,
     WRITES_WAITED_MAX = 10,
-    /* How long a voter lets its candidate wait for slower voters, before its own timer runs on. */
+    /* For this long after a vote, the candidate's repeated requests restart the voter's timer. */
     VOTER_WAITS_MS = 5000,
 };
 
@@ -35,7 +35,7 @@ int driver_save_vote(struct driver *d, uint64_t term, uint64_t vote)
 
 /* ---- the candidate ---- */
 
-/* A leader that has stepped down asks for pre-votes, and still has the request of its term. */
+/* Whether this node asks for real votes. An ex-leader in pre-vote still has its old request. */
 static bool asks_for_votes(const struct driver *d)
 {
     const struct raft_request_vote *request = &d->votes.request;
@@ -48,8 +48,8 @@ bool driver_can_still_win(const struct driver *d)
     return asks_for_votes(d) && d->votes.refused_term != d->raft.current_term;
 }
 
-/* The core would enter the next term without asking. Then a quick node that cannot win would keep
- * the slow ones busy with writing its terms, and their own time-outs would never come. */
+/* Without pre-votes libraft would enter the next term at once. Then a quick node that cannot win
+ * would keep the slow ones busy writing its terms, and their own time-outs would never come. */
 void driver_end_lost_election(struct driver *d)
 {
     if (d->raft.state == RAFT_CANDIDATE && !(d->options.guards_off & GUARD_STAND)) {
@@ -64,9 +64,9 @@ void driver_note_request(struct driver *d, const struct raft_request_vote *reque
     d->votes.repeat_ms = d->hooks->now_ms(d->arg) + d->options.election_timeout_ms / 2;
 }
 
-/* A slow voter answers all waiting requests for pre-votes at the same moment. Two quick nodes would
- * then enter the next term together, split the vote, and keep that voter writing again. So a node
- * that gives a pre-vote ends its own attempt. The turns of rule 35 have their own order. */
+/* A node that grants a pre-vote ends its own attempt. Otherwise a slow voter could grant two at
+ * once, and two quick nodes would enter the next term, split the vote, and make that voter write
+ * again. This does not apply while followers ask in turns (driver_gone.c). */
 void driver_note_answer(struct driver *d, const struct raft_request_vote_result *result)
 {
     if (result->pre_vote && result->vote_granted && !driver_takes_turns(d)) {
@@ -94,7 +94,7 @@ void driver_repeat_request(struct driver *d)
         return;
     }
     struct raft_message message = {.type = RAFT_REQUEST_VOTE, .request_vote = d->votes.request};
-    driver_note_request(d, &message.request_vote); /* Even if no voter is connected. */
+    driver_note_request(d, &message.request_vote); /* Restart the timer even if nothing is sent. */
     for (unsigned i = 0; i < d->peer_count; i++) {
         message.server_id = d->peers[i].node;
         if (driver_is_voter(d, message.server_id)) {
@@ -129,11 +129,11 @@ uint64_t driver_core_due_ms(const struct driver *d)
     }
     const uint64_t least_ms = d->options.election_timeout_ms;
     const uint64_t began_ms = d->raft.election_timer_start;
-    const uint64_t drawn_ms = due_ms - began_ms - least_ms; /* From 0 to least_ms. */
+    const uint64_t drawn_ms = due_ms - began_ms - least_ms; /* The random part: 0 to least_ms. */
     const uint64_t write_ms =
         v->write_ms < WRITE_COUNTED_MAX_MS ? v->write_ms : WRITE_COUNTED_MAX_MS;
     const uint64_t longer_ms = write_ms * WRITES_WAITED_MIN +
         write_ms * (WRITES_WAITED_MAX - WRITES_WAITED_MIN) * drawn_ms / least_ms;
-    /* The core starts its timer before the write, which may take longer than the whole wait. */
+    /* Add the time until the vote was saved: libraft's timer began before that slow write. */
     return due_ms + longer_ms + (v->saved_ms > began_ms ? v->saved_ms - began_ms : 0);
 }

@@ -267,7 +267,7 @@ static unsigned differing(const struct raft_configuration *a, const struct raft_
     return n;
 }
 
-/* The core finds a follower's progress by its place in the membership, so the order must stay. */
+/* Whether the members keep their order: libraft finds a follower's progress by its position. */
 static bool keeps_order(const struct raft_configuration *now, const struct raft_configuration *next)
 {
     unsigned k = 0;

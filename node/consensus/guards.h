@@ -49,32 +49,32 @@ enum guard {
 int guards_check(const struct raft *raft, uint64_t from, const Zhurnal__Peer__V1__Frame *frame,
     struct error *err);
 
-/* STALE, at the sender: whether to mark the answer to a message of the term `answered`. */
+/* Guard STALE: whether to mark an answer as stale, as it answers a message of an older term. */
 bool guards_stale_answer(raft_term current, raft_term answered);
-/* STALE, at the receiver: whether to drop the answer. */
+/* Guard STALE: whether to drop an answer that is marked as stale and brings no newer term. */
 bool guards_stale_drop(
     const struct raft *raft, const Zhurnal__Peer__V1__AppendEntriesResult *result);
 
-/* BELOW: whether the message begins below the commit index, in *below, and how many of its first
- * entries to cut. The rest follows on the commit index. */
+/* Guard BELOW: sets *below if an AppendEntries begins below the commit index. Returns how many of
+ * its first entries to cut off, so that the rest begins right after the commit index. */
 size_t guards_below(
     const struct raft *raft, raft_term term, raft_index prev_index, size_t count, bool *below);
 
-/* REJ: whether to drop the refusal. */
+/* Guard REJ: whether to drop a late refusal of an index that the follower has acknowledged. */
 bool guards_rej_drop(
     const struct raft *raft, uint64_t from, const Zhurnal__Peer__V1__AppendEntriesResult *result);
 
-/* SPLIT: the length of the first piece of a batch, which ends before the next membership. */
+/* Guard SPLIT: how many records to pass at once: the first, and those up to the next membership. */
 size_t guards_split(Zhurnal__Peer__V1__Record *const *records, size_t count);
-/* SPLIT: a membership at `index` proves that an older one is committed. Gives the index of the
- * older one, of which the core must be told first; 0: there is none. */
+/* Guard SPLIT: a membership at `index` proves that an older one is committed. Returns the index of
+ * the older one, of which libraft must be told first; 0: there is none. */
 raft_index guards_split_commit(const struct raft *raft, raft_term term, raft_index index);
 
-/* VOTE: whether to drop an answer to a vote request. */
+/* Guard VOTE: whether to drop an answer to a vote request, because this node is no candidate. */
 bool guards_vote_drop(const struct raft *raft);
 
-/* STAND: whether the vote request may ask for votes against a leader that is present. told: a
- * TimeoutNow was just received. */
+/* Guard STAND: whether the vote request may depose a leader that is still present. `told` means
+ * that a TimeoutNow was just received. */
 bool guards_stand_disrupts(const struct raft_request_vote *request, bool told);
 
 /* CHANGE: whether the leader may submit this membership now. committed_term is the term of the

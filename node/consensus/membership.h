@@ -24,7 +24,6 @@ struct memberships {
 
 /* Forgets all records but this one, and frees `newer`. */
 void memberships_reset(struct memberships *m, uint64_t marked);
-/* Notes that a membership record was appended at this index. */
 int memberships_add(struct memberships *m, uint64_t index);
 /* The log is truncated: forgets the records at this index and above. */
 void memberships_truncate(struct memberships *m, uint64_t index);
@@ -51,7 +50,6 @@ const char *membership_address(const struct raft_server *server);
 const struct raft_server *membership_find(const struct raft_configuration *members, uint64_t node);
 bool membership_votes(const struct raft_configuration *members, uint64_t node);
 unsigned membership_voters(const struct raft_configuration *members);
-/* Whether the payload decodes. */
 bool membership_is_valid(struct bytes payload);
 
 #endif

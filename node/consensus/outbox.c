@@ -86,8 +86,8 @@ static void cancel(struct outbox_item *item)
     item->range = (struct outbox_range){0};
 }
 
-/* The leader tries again from another index, so the waiting entries of its former attempt are
- * cancelled. If they were sent, their refusal could be lost, and they would stay unacknowledged. */
+/* Starts a new run of entries in flight, as the leader retries from another index. Waiting entries
+ * are cancelled: if they were sent, their refusal could be lost, leaving them unacknowledged. */
 static void start_flight(
     struct consensus_outbox *outbox, const struct outbox_range *range, uint64_t now_ms)
 {
@@ -127,7 +127,7 @@ static struct outbox_item *newest(struct consensus_outbox *outbox)
     return outbox->count > 0 ? item_at(outbox, outbox->count - 1) : NULL;
 }
 
-/* Only the newest waiting heartbeat is kept. If entries wait, the heartbeat is sent before them. */
+/* If entries wait, the heartbeat goes before them. Otherwise it replaces a waiting heartbeat. */
 static void queue_heartbeat(struct consensus_outbox *outbox, const struct outbox_range *range)
 {
     if (entries_wait(outbox)) {
@@ -176,7 +176,7 @@ void outbox_append(struct consensus_outbox *outbox, struct outbox_range range, u
     bool joins = outbox->flight_last > 0 && range.prev_index + 1 >= outbox->flight_first &&
         range.prev_index <= outbox->flight_last;
     if (range.count > 0 && joins && range.prev_index < outbox->flight_last) {
-        /* Entries in flight are not sent again. The message follows on the last of them, so its
+        /* Entries in flight are not sent again. The message begins after the last of them, so its
          * answer says whether they have arrived. An earlier answer may have been lost, because the
          * peer answers on a connection of its own. */
         range.prev_index = outbox->flight_last;
@@ -217,8 +217,8 @@ void outbox_refused(struct consensus_outbox *outbox, uint64_t prev_index)
         if (range->count == 0) {
             continue;
         }
-        /* Ranges after the refused index would be refused too. A range that begins before it stays:
-         * a late refusal of an old message must not cancel the entries for a newer refusal. */
+        /* Cancel ranges from the refused index on: they would be refused too. An earlier range
+         * stays, since this may be a late refusal, and the range may answer a newer one. */
         if (range->prev_index >= prev_index) {
             cancel(item);
             continue;
@@ -280,7 +280,7 @@ void outbox_sent_range(struct consensus_outbox *outbox, uint64_t count, uint64_t
     head->range.prev_index += count;
     head->range.prev_term = last_term;
     head->range.count -= count;
-    /* If the flight has timed out, the entries are sent but not counted. */
+    /* Count the bytes as in flight, unless the wait for their acknowledgement has timed out. */
     if (head->range.term == outbox->flight_term && head->range.prev_index <= outbox->flight_last &&
         !held_up(outbox)) {
         size_t at = (outbox->chunk_head + outbox->chunk_count) % OUTBOX_CHUNKS_MAX;

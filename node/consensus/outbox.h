@@ -41,8 +41,8 @@ struct outbox_item {
 };
 
 struct outbox_options {
-    uint64_t flight_timeout_ms;     /* 0: a connection loses nothing. */
-    size_t items_max, flight_bytes; /* 0: the constants above. */
+    uint64_t flight_timeout_ms;     /* When unacknowledged entries count as lost. 0: never. */
+    size_t items_max, flight_bytes; /* Limits on waiting items and bytes in flight. 0: defaults. */
 };
 
 struct consensus_outbox {
@@ -56,7 +56,7 @@ struct consensus_outbox {
      * They are of one attempt of the leader, without a gap. flight_last is 0 if there is none. */
     uint64_t flight_term, flight_first, flight_last;
     uint64_t flight_moved_ms;
-    /* The messages of the flight that are not acknowledged, in a ring buffer. */
+    /* A ring buffer of the messages that were sent, and are not acknowledged yet. */
     struct {
         uint64_t last;
         size_t bytes;
@@ -82,8 +82,8 @@ void outbox_append(struct consensus_outbox *outbox, struct outbox_range range, u
 /* Notes that the peer has acknowledged all entries up to `match`. */
 void outbox_acknowledged(struct consensus_outbox *outbox, uint64_t match, uint64_t now_ms);
 
-/* The peer has refused entries because it lacks the one at prev_index. Entries that wait and follow
- * on it are dropped, and the core may send all again. 0: the peer takes no entries at all. */
+/* The peer has refused entries because it lacks the one at prev_index. Waiting entries after that
+ * index are dropped, and libraft may send all again. prev_index 0: the peer takes no entries. */
 void outbox_refused(struct consensus_outbox *outbox, uint64_t prev_index);
 
 /* Finds what to send next. *item is borrowed until the next call. Of a range, send at least one

@@ -19,7 +19,7 @@ struct payload {
  * memory. */
 struct payload *payload_create(const void *data, size_t size);
 struct payload *payload_ref(struct payload *payload);
-/* NULL is allowed. */
+/* Drops one reference. NULL is allowed. */
 void payload_unref(struct payload *payload);
 struct bytes payload_bytes(const struct payload *payload);
 
@@ -46,7 +46,7 @@ void tail_restart(struct tail *tail, uint64_t next);
 /* The index before the next entry: the end of the log. */
 uint64_t tail_last(const struct tail *tail);
 
-/* Borrowed until the tail changes. NULL: the entry is not in memory. */
+/* Returns the entry at this index, borrowed until the tail changes. NULL: it is not in memory. */
 const struct tail_entry *tail_find(const struct tail *tail, uint64_t index);
 
 /* Takes over the reference to the payload, unless it fails with STATUS_NO_MEMORY. */

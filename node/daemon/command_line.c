@@ -33,7 +33,7 @@ const char *command_line_help(void)
            "and the configuration keys \"refuse\" and \"recipient\".\n";
 }
 
-/* The options. They override the configuration file, which is read after them. */
+/* The command-line options. They override the configuration file, which is read after them. */
 struct said {
     const char *data;
     bool check, help, version;

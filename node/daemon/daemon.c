@@ -59,7 +59,7 @@ static int open_store(struct daemon *d, struct error *err)
     known_members_open(&d->known, d->store.path);
     if (status == STATUS_OK) {
         status = admission_check(&d->store.journal, own->epoch, own->node, own->directory, err);
-        /* A scrub that has failed may have left texts outside the records. */
+        /* After a failed scrub the files may hold erased texts, so they are no clean copy. */
         d->copied_log.is_pending =
             status == STATUS_NOT_FOUND && d->store.scrub_failure.text[0] == '\0';
         status = status == STATUS_NOT_FOUND ? STATUS_OK : status;
@@ -305,7 +305,6 @@ static int create_server(struct daemon *d, struct error *err)
     return status == STATUS_OK ? readers_create(&d->service, d->server, err) : status;
 }
 
-/* Adds advice to the error about an address on which the node cannot listen. */
 static int refuse_listen(const struct daemon *d, struct error *err)
 {
     const struct error why = *err;
@@ -406,7 +405,6 @@ static char *on_scrape(void *arg, size_t *size)
     return metrics_text(&d->metrics, size);
 }
 
-/* Starts the HTTP server for metrics. The group must already exist. */
 static int open_metrics(struct daemon *d, struct error *err)
 {
     const struct config_listen *listen = &d->config->metrics;
