@@ -5,7 +5,7 @@
  * - A message that an event needs is there, and one alternative of a oneof. A mark has a value.
  * - An event names each part that travels beside the draft. The part is about a person whom the
  *   event names, or about the actor where the event names nobody or several. The texts of a lesson
- * may also be about the pupil whose page it is.
+ *   may also be about the pupil whose page it is.
  *
  * The checks read the descriptors of the contract, so they also apply to events that are added
  * later. Entries that are recorded already are not checked: their verdicts do not change. Any

@@ -5,8 +5,8 @@
  *     <kind>          the rows in force
  *     <kind>_<field>  the items of a repeated field: id of the event, number n from 1, its fields
  *     event           the common columns of all kinds
- *     result_event    the same of the kinds that can change a signed result, with what each is
- * about entry           a row for each entry of the log that names the school
+ *     result_event    the same of the kinds that can change a signed result, and what they concern
+ *     entry           a row for each entry of the log that names the school
  *
  * Nested messages become columns, a reference to an event becomes that row's id, and an enum value
  * becomes its name without the prefix. A member of a oneof that is not set is NULL.
