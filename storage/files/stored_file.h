@@ -7,7 +7,7 @@
 #include "base/sha256.h"
 
 enum {
-    STORED_FILE_MAX = 10 << 20,
+    STORED_FILE_MAX = 10 << 20,       /* Verdicts depend on it, so a change needs a new level. */
     STORED_FILE_FAMILY_MAX = 2 << 20, /* The limit for a file that a pupil or a guardian sends. */
     STORED_FILE_HEX_SIZE = 2 * SHA256_SIZE + 1,
 };
