@@ -38,7 +38,7 @@ struct trusted_time_jump {
 };
 
 /* The history of clock jumps. Private; zeroed at first. "Run time" is the time since the first
- * reading while the machine was on. An "offset" is the wall clock minus the run time. */
+ * reading, not counting when the machine was off. An "offset" is wall clock minus run time. */
 struct trusted_time {
     int64_t began_boot_ms; /* CLOCK_BOOTTIME minus the run time. */
     int64_t offset_ms;     /* Wall clock minus run time, since the last clock jump. */

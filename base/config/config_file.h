@@ -14,6 +14,7 @@
 
 enum { CONFIG_KEYS_MAX = 48, CONFIG_EXPIRY_WARN_DAYS = 30 };
 
+/* The type of a value. Each comment gives the C type that its field must have. */
 enum config_type {
     CONFIG_TEXT,     /* An array of char. */
     CONFIG_PATH,     /* An array of char. It may contain " #" if such a file exists. */

@@ -55,7 +55,7 @@ struct against {
     uint64_t first_epoch, epoch;
     /* Array of struct proof_recovery for the log: `kept` counts records. */
     struct buffer recoveries;
-    struct buffer next_times; /* Array of int64_t: the ms of the first entry after each recovery. */
+    struct buffer next_times; /* int64_t ms: the time of the entry after each recovery, if any. */
     struct backdated backdated;
 };
 

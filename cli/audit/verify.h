@@ -10,6 +10,7 @@ extern const struct option_row verify_options[];
 
 /* Returns the evidence given by --against. The caller may add to it, and verify_run() frees it. */
 struct evidence_list *verify_evidence(void);
+/* These two return the values of --by and --keys, or NULL if the option was not given. */
 const char *verify_named_by(void);
 const char *verify_keys_file(void);
 bool verify_hides_names(void);

@@ -106,7 +106,7 @@ static int64_t signed_ms(const struct certificate *certificate)
     return (certificate->not_before_s + CERTIFICATE_EARLY_S) * MS_IN_S;
 }
 
-/* Notes a certificate's schools and machine. A short-lived node is only a read-only restore. */
+/* Notes the schools and machine. A short-lived node certificate is for a read-only restore. */
 static void note_certificate(struct later_state *later, const struct signed_setting *item)
 {
     const struct certificate *certificate = &item->certificate;

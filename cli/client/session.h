@@ -47,6 +47,7 @@ struct living_node session_find_living(const struct context *context, uint64_t e
  * directory, it prints that these addresses may be out of date. */
 void session_advise_on_endpoints(const struct context *context);
 
+/* Handles the option --max-age. `arg` is the struct max_age to fill. */
 bool session_take_max_age(void *arg, const char *text);
 
 /* On failure prints the error and returns NULL. */

@@ -101,7 +101,7 @@ void settings_round_find_portals(const struct settings_round *round, struct serv
     served_find(served, nodes, round->asked, wall_clock_ms());
 }
 
-/* A portal's name ends with the id of the node on its machine, if the machine has a node. */
+/* A portal's name ends with the id of its machine's node, if there was one at its pairing. */
 uint64_t settings_round_node_of(
     const struct settings_round *round, const struct served_portal *portal)
 {

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Adds the row to the table, and frees the row. */
 static void end(struct memory_text *row, struct cli_table *table)
 {
     char *text = memory_text_close(row);

@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+/* Returns how many columns a text takes. Combining accents take none. */
 size_t text_width(const char *text, size_t size);
 
 /* Returns the width of the terminal, or 80 if out is not a terminal. */

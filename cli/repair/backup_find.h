@@ -22,8 +22,7 @@ void backup_find_say_left_out(const struct backup_chain *chain);
 
 /* Checks that the chain has all records of the other specified backups. First call it with *next 0
  * and digest NULL, then with the running digest at each index that it puts in *next, until that is
- * 0. STATUS_PRECONDITION: the backups have several histories, whose ends were printed; *next is
- * 0. */
+ * 0. STATUS_PRECONDITION: there are several histories, their ends were printed, *next is 0. */
 int backup_find_compare(
     const struct backup_chain *chain, uint64_t *next, const uint8_t *digest, struct error *err);
 

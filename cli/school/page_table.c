@@ -14,6 +14,7 @@ enum { HEAD_HANG = 2, LESSON_HANG = 11 };
 
 static const char PUPIL[] = "Ученик";
 
+/* Text that does not fit into this buffer is left out. */
 struct line {
     char *text;
     size_t size, used;

@@ -183,7 +183,7 @@ static int set_links(void)
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
-/* Turns on the require_* settings (see `set --help`): `check` then warns of each unproven one. */
+/* After this, `check` warns of each unproven requirement: see require_address in `set --help`. */
 static int sign_requirements(uint64_t epoch)
 {
     struct district_settings *settings = &setup.district.settings;
@@ -193,7 +193,7 @@ static int sign_requirements(uint64_t epoch)
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
-/* Signs the requirements, except in the first epoch: not restored, and maybe of an old release. */
+/* Data of the first epoch was never restored, and may be of an earlier release, so it is exempt. */
 static int require_after_restore(uint64_t epoch)
 {
     return epoch > MEMBERS_FIRST_EPOCH ? sign_requirements(epoch) : EXIT_OK;

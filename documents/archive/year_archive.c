@@ -158,7 +158,8 @@ static uint64_t *index_field(const ProtobufCMessage *request, const char *name)
     return field != NULL ? (void *)((char *)(uintptr_t)request + field->offset) : NULL;
 }
 
-/* Makes the next call read at the archive's index. The archive owns every request, so it may. */
+/* Makes the next call read at the archive's index. The archive owns all requests, also those of its
+ * export and printouts, so it may change them. */
 static void pin_next_call(struct year_archive *a)
 {
     uint64_t *as_of = index_field(a->calls.next.request, "as_of_index");

@@ -38,7 +38,7 @@ struct export_page {
     const char *least, *most;    /* The range of its scores in OneRoster. */
 };
 
-/* A pupil's result in a subject, as read from one page. All the pupil's pages in it have it. */
+/* A pupil's result in a subject. It appears on each page of that subject that the pupil was on. */
 struct export_result {
     const struct export_page *page;
     const struct export_person *pupil;

@@ -18,8 +18,7 @@ static uint32_t until_dismissal(const struct lists *l, uint64_t person, const he
 {
     const Zhurnal__V1__RoleGranted *granted = held_event(grant)->role_granted;
     uint32_t to_day = granted->to_day;
-    /* The first version of the current dismissal. Its corrections keep its position in the
-     * order. */
+    /* The first version of the current dismissal. Corrections keep its place in the order. */
     const held_fact *first = NULL;
     HOLDINGS_EACH (at, l, STAFF_DISMISSED, person, 0) {
         const Zhurnal__V1__StaffDismissed *e = held_event(at->thing)->staff_dismissed;

@@ -197,7 +197,7 @@ static bool has_left_so(struct lists *l, const struct decision_row *row, const s
                     strcmp(holdings_destination(way->left), row->destination) == 0)));
 }
 
-/* The pupil has moved or left since the table's decision. Asks whether the journal stays so. */
+/* Asks, so that an old table does not bring back a pupil who has since moved or left the school. */
 static bool keeps_journal(struct lists *l, const struct decision_row *row, const struct way *way)
 {
     struct job_note *note = decisions_note(l, SECTION_QUESTIONS, row, "%s",

@@ -160,7 +160,7 @@ bool guardians_ask_barred(struct lists *l, struct list_link *link)
             "Ребёнок — %s. В строке есть пометка «%s». Мы не знаем, о ком она, и без ответа не "
             "запишем никого из родителей. Открыть дневник этому родителю?"),
         link->pupil->text, link->remark);
-    note->waits_in_portal = true; /* No default: the user could not confirm a preselected one. */
+    note->waits_in_portal = true; /* A portal user could not confirm a preselected choice. */
     const bool is_read = ask_of_remark(l, note, link, "rights", "no");
     link->remark = NULL;
     return is_read;

@@ -334,7 +334,7 @@ static uint64_t count_rows(struct source *source, enum fact_row_kind kind)
 static bool choose_school_ahead(struct asking *a, const struct journal_reader *reader)
 {
     struct source source;
-    /* Drop tables filled in advance if a school that only a node has came before theirs. */
+    /* Drop the tables of school_ahead if another school, which only a node has, came first. */
     if (a->school_ahead > a->school) {
         rebuild_drop_tables(&a->comparison->rebuild, a->school_ahead);
     }

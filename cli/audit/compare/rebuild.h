@@ -82,8 +82,8 @@ int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
 /* Begins to fill a school's tables on a second thread, so that rebuild_read_piece() finds little
  * left to do. That function reports any failure. The sample is borrowed until rebuild_wait(). */
 void rebuild_fill_ahead(struct rebuild *rebuild, uint64_t school, const struct sample *sample);
-/* Waits for rebuild_fill_ahead(). Call it before reading or dropping the tables that this function
- * fills, and before calling that function again. */
+/* Waits until the work of rebuild_fill_ahead() is done. Call this before those tables are read or
+ * dropped, and before the next rebuild_fill_ahead(). */
 void rebuild_wait(struct rebuild *rebuild);
 /* Deletes a school's tables of reports, so that those of only two schools take room. */
 void rebuild_drop_tables(struct rebuild *rebuild, uint64_t school);

@@ -231,7 +231,7 @@ static int read_kept(
     if (sheet != NULL) {
         sheet->received_day = sheet->is_new ? sheet->received_day : (uint32_t)day;
         sheet->added_s = (int64_t)added_s;
-        /* Compare a lost printout again in a new epoch: a restore may bring its entries back. */
+        /* Compare a lost printout if it is given again in a new epoch: its entries may be back. */
         const bool is_tried_again =
             sheet->is_new && inspection->epoch != 0 && epoch != inspection->epoch;
         sheet->was_cut |= strstr(name, LOST) != NULL && !is_tried_again;

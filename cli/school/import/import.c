@@ -175,6 +175,7 @@ static int import_status(int status)
 
 /* ---- reading ---- */
 
+/* Only the HEADS_MAX most recently appointed heads are kept. */
 struct heads {
     uint64_t at[HEADS_MAX];
     size_t count;

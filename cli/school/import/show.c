@@ -140,8 +140,8 @@ static void say_with_choices(const json_t *note, const char *kind, long long cou
     }
 }
 
-/* Whether to print the note. A saved markup answers many questions about texts, and questions that
- * are answered are not printed. */
+/* Whether to print the note. A saved markup answers many questions about texts, so an answered
+ * question about a text is not printed. */
 static bool is_said(const json_t *note)
 {
     return text_of(note, "about")[0] == '\0' || !json_is_true(json_object_get(note, "answered"));

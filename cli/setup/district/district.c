@@ -103,8 +103,8 @@ static void list_members(const struct leader_search *cluster, struct context *co
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
     context->endpoint_count = 0;
     for (size_t i = 0; group != NULL && i < group->n_members && i < ENDPOINTS_MAX; i++) {
-        /* Keep the endpoint that reached a restored node: its member address is a lost
-         * machine's. */
+        /* Keep the endpoint that reached a restored node: its member address is that of a lost
+         * machine until setup has changed it. */
         bool is_reached = group->members[i]->node == group->leader && group->n_members == 1 &&
             !cluster->context.own_endpoints;
         const char *address =

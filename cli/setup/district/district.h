@@ -71,7 +71,7 @@ bool district_trusts_node(const struct district_directory *district, uint64_t no
 bool district_portal_is_stranger(const struct district_directory *district, const char *name);
 
 /* Returns the newest portal that serves only this school, or else the newest that serves all. Among
- * those, one that serves the shared host name is preferred. NULL: there is none. */
+ * the latter, one that serves the shared host name is preferred. NULL: there is none. */
 const struct paired_machine *district_portal(
     const struct district_directory *district, uint64_t school);
 
@@ -83,6 +83,7 @@ void district_learn_portals(struct district_directory *district);
 
 /* Returns EXIT_OK for STATUS_OK. Otherwise prints the error, and returns its exit code. */
 int exit_code_of(int status, const struct error *err);
+/* Makes the directory and its CA, if they are missing. */
 int district_make(struct district_directory *district);
 /* Makes the certificates of operator, founder and auditor, and portal.key, if they are missing.
  * Before the cluster is created, it makes log.key too. */

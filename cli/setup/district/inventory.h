@@ -35,9 +35,8 @@ struct paired_machine {
     char site[SITE_NAME_SIZE];           /* The host name at which browsers reach the portal. */
     char old_portal[IDENTITY_NAME_SIZE]; /* The portal that the machine had before. */
     uint64_t school;                     /* The only school that the portal serves. 0: all. */
-    /* If several machines share `site`, each also has a host x.SITE. These are this machine's
-     * letter x, and the set of all letters that it knows (cli/setup/pairing/sub_name.h). Otherwise
-     * 0. */
+    /* If several machines share `site`, each also has a host x.SITE. These are this machine's x
+     * and the set of all letters that it knows (cli/setup/pairing/sub_name.h), or else 0. */
     char letter;
     unsigned letters;
 };

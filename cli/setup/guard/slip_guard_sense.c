@@ -14,6 +14,7 @@ static int object(const char *named, const char *other, const char *fault, enum 
 
 /* ---- nodes ---- */
 
+/* Returns what is wrong with the member, or NULL if it is healthy. */
 static const char *fault_of_node(
     struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member)
 {

@@ -87,6 +87,7 @@ int newcomer_make_way(
     struct district_directory *district, const struct newcomer *newcomer, uint64_t replaces);
 int newcomer_enrol(struct district_directory *district, struct newcomer *newcomer, const char *why);
 
+/* The first revokes the portals on this node's machine. The second revokes the node too. */
 int district_revoke_portals(struct district_directory *district, uint64_t node, const char *why);
 int district_revoke_machine(struct district_directory *district, uint64_t node, const char *why);
 

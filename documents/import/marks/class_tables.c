@@ -222,7 +222,7 @@ static uint64_t pupil_before_date(struct tables *t, const char *name)
     return has_date && class_tables_fitting(t, t->class->class_id, &row, &found) == 1 ? found : 0;
 }
 
-/* Tables of marks have no dates of birth, so the name must fit exactly one pupil of the class. */
+/* A date of birth is optional. Asks the user unless the row fits exactly one pupil of the class. */
 uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
 {
     struct lists *l = t->l;
