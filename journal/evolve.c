@@ -297,7 +297,7 @@ static void retire_along(struct evolution *e, const struct fact *voided, size_t 
     }
 }
 
-/* Ends all facts of a removed person. The rule has checked that he has no marks or the like. */
+/* Ends the facts in a removed person's own rows. The rule has checked that they hold no records. */
 static void retire_person(struct evolution *e, uint64_t person, size_t k)
 {
     static const enum fact_row_kind kinds[] = {ROW_PERSON, ROW_PUPIL, ROW_ACCOUNT, ROW_CARDS};

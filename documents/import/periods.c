@@ -233,7 +233,7 @@ static void define_all(struct lists *l, struct periods *all)
     }
     for (size_t i = 0; i < all->count; i++) {
         const struct period *other = all->at[i].is_done ? NULL : in_the_way(all, &all->at[i]);
-        if (other != NULL) { /* An overlap. If the file has `other` too, a note explains it. */
+        if (other != NULL) { /* If the file has `other` too, another note says why it stays. */
             (void)job_note(l,
                 other->row != NULL && other->is_done && all->at[i].live != NULL ? SECTION_KEPT
                                                                                 : SECTION_FAULTS,

@@ -29,7 +29,7 @@ void roster_plan_timetable(struct lists *l);
 void persons_sum_up(struct lists *l);
 /* Plans the school and its head. It runs after all steps, and only with lists_options.founds. */
 void school_found(struct lists *l);
-/* Plans only group memberships, for the answer kind=groups. It changes no person and no class. */
+/* Runs instead of all steps if the answer is kind=groups. It changes no person and no class. */
 void members_plan_alone(struct lists *l);
 
 /* ---- people_read.c ---- */

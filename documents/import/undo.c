@@ -97,7 +97,7 @@ static void add_move(
     }
 }
 
-/* Notes a leaving if it is the council's: from feature level 11 on, only those have a reason. */
+/* Notes a leaving. From feature level 11 on it needs a reason, which only the council's have. */
 static void add_leaving(
     struct lists *l, struct undo_council *council, const Zhurnal__V1__PupilLeft *e)
 {
@@ -476,8 +476,8 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
                                     : NULL;
 }
 
-/* Returns why the page, if `import` opened it, cannot be undone with what that import gave it; or
- * else NULL. That import's own final marks do not count, as they are undone first. */
+/* Returns why a page that `import` opened is kept, or NULL. It then also keeps what that import
+ * gave it. That import's own final marks do not count, as they are undone first. */
 static const char *why_page_stays(
     struct lists *l, const struct undo *u, uint64_t page, uint64_t import)
 {

@@ -397,7 +397,7 @@ static int take_timetable(
     return write_week(printout, w, err);
 }
 
-/* For the older, short form. It was read again for the usual weekdays, whose class it names. */
+/* The older, short form names the class of the usual weekdays, so only those were read again. */
 static int take_short_diary(
     struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {

@@ -65,7 +65,7 @@ static const Zhurnal__V1__Person *find_person(const struct work *w, uint64_t id)
 /* Writes «2015-03-07» as 07.03.2015. A text that is not a date is written unchanged. */
 static void write_birth_date(struct html *html, const char *text)
 {
-    enum { YEAR = 4, MONTH = 5, DAY = 8, SIZE = 10 }; /* Offsets in "YYYY-MM-DD". */
+    enum { YEAR = 4, MONTH = 5, DAY = 8, SIZE = 10 }; /* The year's end, and the others' starts. */
     html_begin(html, "td", "date");
     if (strlen(text) == SIZE && text[YEAR] == '-' && text[DAY - 1] == '-') {
         html_format(html, "%s.%.2s.%.4s", text + DAY, text + MONTH, text);

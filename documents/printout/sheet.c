@@ -338,8 +338,8 @@ static int write_unknown_control(struct printout *printout, struct error *err)
     return write_sheet(printout, w, err);
 }
 
-/* Asks who has signed the next page. At older feature levels only the office may see that, so a
- * refusal is tolerated for a class teacher, and for a reprint from a QR code, which has no role. */
+/* Asks who has signed the next page. At older feature levels a class teacher may not ask. A refusal
+ * is tolerated for a class teacher, and for a reprint from a QR code, which has no role. */
 static int ask_control(struct printout *printout, struct work *w, struct error *err)
 {
     const bool is_class_teacher = printout->options.role == ROLE(CLASS_TEACHER);

@@ -115,7 +115,8 @@ static void inherit(const struct found_table *last, struct found_table *next)
     if (next->unknown == NULL || next->is_first) {
         next->facts = last->facts;
     }
-    /* An unknown short heading may be a subject, so the subject is then not inherited. */
+    /* The first table inherits from the sheet's name, but not its subject if an unknown short
+     * heading may be another subject. */
     if (next->unknown != NULL && strlen(next->unknown) <= SUBJECT_SIZE_MAX &&
         strchr(next->unknown, ':') == NULL) {
         next->facts.subject = NULL;

@@ -100,8 +100,8 @@ static bool heads_people(const struct sheet *sheet, size_t row, const struct cen
             (c->data == 0 && person_name_words(sheet_text(sheet, row + 1, c->last_named)) > 1));
 }
 
-/* Takes the row with the most column names as the header. A title like «Класс: | 5А» is passed
- * over, as it has data. The search stops after two people: a later header is of the next list. */
+/* Takes the row with the most column names as the header, but not a title with data: «Класс: | 5А».
+ * If lists may be stacked, it stops after two people: a later header is of the next list. */
 static bool find_best_row(struct header *header, const struct table_kind *kind)
 {
     const struct sheet *sheet = header->sheet;
@@ -299,7 +299,7 @@ static bool is_named_line(const struct header *header, const struct table_kind *
 static bool is_line_below(const struct header *header, const struct table_kind *kind, size_t row)
 {
     const struct census c = count_cells(kind, header->sheet, row);
-    /* Values may begin in the first column. A row that begins there is data, not a header line. */
+    /* If the header has no margin, the rows' numbers and days are below its first value. */
     const bool is_inside = c.first > header->corner || (c.first > 0 && c.plain == c.filled);
     if (c.first >= header->margin && (header->has_key || is_inside)) {
         return header->has_key || c.opening != HEADING_TEXT || c.named >= 2;

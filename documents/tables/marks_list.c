@@ -352,8 +352,8 @@ static void add_mark(struct marks_reading *r, struct listed_mark mark)
     }
 }
 
-/* Whether it is an error that this mark has no day and no period: the table has days, or the pupil
- * has a different such mark in the subject. Otherwise it may be the final mark of the period. */
+/* Whether it is an error that this mark has no day and no period: the table has days, or a
+ * different such mark of the pupil and subject is beside it. Else it may be a final mark. */
 static bool lacks_day(struct marks_reading *r, const struct marks_about *about, size_t column,
     const struct listed_mark *mark)
 {

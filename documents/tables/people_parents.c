@@ -150,8 +150,8 @@ static bool looks_like_name(
 }
 
 /* Adds a parent, or warns that the text is none; the pupil is read in any case. A doubtful name is
- * kept, for the user to confirm, only if it is first in its cell: later texts are addresses or
- * jobs. */
+ * kept, for the user to confirm, only if no name precedes it in its cell: later texts are addresses
+ * or jobs. */
 static void take_parent(struct people_reading *r, struct listed_person *person,
     struct listed_parent parent, enum person_name_result result, const char *text)
 {

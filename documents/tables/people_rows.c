@@ -286,7 +286,7 @@ static enum table_row_kind kind_of(struct people_reading *r, size_t row)
                                                               : TABLE_OTHER;
 }
 
-/* Whether to skip the row. A nameless row below a pupil who has left is his second parent. */
+/* Whether to skip the row. A nameless row below a pupil who has left has another of his parents. */
 static bool is_left_out(struct people_reading *r, size_t row)
 {
     bool goes_on = r->is_after_leaver && sheet_text(r->sheet, row, r->name_column)[0] == '\0';

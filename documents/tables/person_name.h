@@ -44,6 +44,7 @@ bool person_name_ends(const char *text, const char *const *endings, size_t stem)
 
 /* ---- person_order.c ---- */
 
+/* Whether the word is in a list of common given names. Rare ones are not recognised. */
 bool person_name_is_given(const char *text);
 /* Returns 2 if the two words are a given name and then a surname, 1 if that is likely, 0 if it is
  * unknown, and -2 if the surname comes first. */

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <utf8proc.h>
 
-/* Each cell has a second string after its NUL: its text with line breaks, or "". Hence 2 bytes. */
+/* A second string follows the NUL of each cell: its text with line breaks, or "" if it has none. */
 static const char empty_cell[2];
 
 /* ---- errors ---- */

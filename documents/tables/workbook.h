@@ -30,7 +30,7 @@ enum {
 struct sheet_row {
     uint32_t number; /* As the spreadsheet shows it; in a text file, the line. From 1. */
     uint32_t count;
-    const char **cells; /* The text of each cell. No text is NULL. */
+    const char **cells; /* The text of each cell, which is never NULL. */
     /* For each cell, the text of the merged cell over it, or NULL. The array may be NULL too. */
     const char **merged;
     struct markup_row *markup; /* NULL until markup_begin(). */

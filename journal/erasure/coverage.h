@@ -23,7 +23,7 @@
 enum coverage {
     COVERAGE_OPEN,
     COVERAGE_BLOCKED, /* A block in force hides it. */
-    COVERAGE_ERASED,  /* An accepted erasure record covers the text. It may still be in the log. */
+    COVERAGE_ERASED,  /* An applied, accepted erasure covers the text. The log may have it. */
 };
 
 /* ---- for readers: `facts` are those of the entry's school, and their arena is used ---- */

@@ -20,7 +20,7 @@ static bool is_of_office(struct validation *j, uint64_t person)
     return false;
 }
 
-/* Only the real head may give the head a code: an acting head could use it to extend his term. */
+/* From level 8 on, an acting head may not give the head a code: he could extend his own term. */
 static bool may_as_head(struct validation *j, uint64_t person)
 {
     return j->level < LEVEL_OF_LEAVERS || !protection_is_head(j->facts, person, j->today) ||

@@ -5,7 +5,7 @@
 #include "journal/rules/known.h"
 #include "proto/short_names.h"
 
-/* A school with pupils cannot be the education department, which may see only counts, no names. */
+/* The department's office reads names. With pupils of its own, it would see more than counts. */
 static bool rule_department_named(struct validation *j)
 {
     return !department_finds_pupils(j->facts) || validator_refuse(j, RULE_SCHOOL_HAS_PUPILS);

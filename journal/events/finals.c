@@ -245,7 +245,8 @@ static bool rule_marks_brought(struct validation *j)
         return false;
     }
     /* An overall mark (for the certificate) cannot be brought from another school: this school sets
-     * it. Only an import from its own former journal may record one with this event. */
+     * it. Only an import from its own former journal may record one with this event, and the
+     * secretary's entries here do not count as imports. */
     if (j->level >= LEVEL_OF_SIGNATURES && !j->is_import &&
         period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL) {
         return validator_refuse(j, RULE_OVERALL_NOT_BROUGHT);

@@ -47,7 +47,7 @@ static struct event_scope scope_of_person(const struct fact *fact)
     return (struct event_scope){.person = fact->person.person};
 }
 
-/* Whether the person ever had a role or a class. Even if it was voided, he may have written. */
+/* Whether the person ever had a class, role or other tie. Even if voided, he may have written. */
 static bool was_somebody(struct validation *j, const struct fact *registered)
 {
     uint64_t person = registered->person.person;

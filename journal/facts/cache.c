@@ -189,6 +189,7 @@ bool cache_find(struct cache *cache, const struct cache_key *key, const struct c
     return found;
 }
 
+/* Replaces the slot's part with `part`, which may be NULL. */
 static void replace(struct cache *cache, struct slot *slot, struct part *part)
 {
     struct part *old = part;

@@ -13,9 +13,9 @@ static uint32_t earlier_end(uint32_t day, uint32_t other)
     return day == 0 || (other != 0 && other < day) ? other : day;
 }
 
-/* Returns the last day of a card of sign-in codes that an acting head issued, else 0. It ends with
- * his term, and a later term does not revive it. It also ends if its holder becomes the head,
- * because the giver may have kept a copy. */
+/* Returns the last day of a card of sign-in codes that an acting head issued; 0: no end; LONG_AGO:
+ * it has ended. It ends with his term, and a later term does not revive it. It also ends if its
+ * holder becomes the head, because the giver may have kept a copy. */
 static uint32_t end_by_giver(struct facts *facts, const struct fact *card, uint32_t day)
 {
     const uint32_t role = ZHURNAL__V1__ROLE__ROLE_HEAD;

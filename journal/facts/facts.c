@@ -362,8 +362,8 @@ struct fact_list facts_stored(struct facts *facts, const struct fact_row *row)
     return list_of(find_row(facts, row));
 }
 
-/* Returns the row with merges of persons applied, and reuses that until the row or facts->changes
- * changes. Kinds after ROW_LESSON depend on other ids' rows too, so are never reused. */
+/* Returns the row with merges of persons applied. That is reused within an entry, until the row or
+ * facts->changes changes. Kinds after ROW_LESSON also depend on other ids, so are not reused. */
 static struct fact_list show_merged(struct facts *facts, struct loaded_row *loaded)
 {
     uint64_t now = facts->turn + facts->changes + 1;

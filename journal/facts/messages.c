@@ -66,7 +66,7 @@ static uint32_t assignments_since(struct facts *facts, uint64_t person, uint32_t
 }
 
 /* Whether the roles of the reader's certificate allow this work message. A new message to a staff
- * member names no role, so the certificate must then name all roles that he has. */
+ * member names no role, so the certificate must name all his staff roles from its day on. */
 static bool key_reads_letter(const struct message_reader *reader, const struct fact *fact)
 {
     /* Without a limited certificate his roles are not read. Rows count against an entry's memory

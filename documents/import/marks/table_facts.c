@@ -291,7 +291,7 @@ static bool settle_period(struct tables *t)
                       "итоговые, то за какой период?")
                 : shown_question(l, t->shown,
                       SAY(l, "for which period are these marks?", "За какой период эти отметки?")),
-            /* Ask once for each table, because the tables may be of different periods. */
+            /* If is_questioned, ask for each table: they may be of different periods. */
             .shared_by = is_questioned ? t->shown->key : NULL});
     (void)value_period(value != NULL ? value : "", &t->period);
     return !value_has_period(said);
@@ -381,7 +381,7 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
         }
     }
     for (size_t column = 0; column < found->sheet->width; column++) {
-        /* In 0.4.0, means raised the question on unclear cells. Its answer "skip" still applies. */
+        /* Release 0.4.0 took mean marks for unclear cells, so that answer still skips the table. */
         t->shown->is_left_out |= t->table.odd[column].text != NULL && shown_skips_unclear(l, found);
     }
     t->is_waiting = shown_finish(l, t->shown, false);

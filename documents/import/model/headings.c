@@ -222,7 +222,7 @@ static bool is_uncertain_sign(const char *sign)
     return proposal == NULL || strcmp(proposal, "долг") == 0;
 }
 
-/* Asks again if the answer is no class, or the lessons below the heading would be refused. */
+/* Asks again if the answer is no class. Otherwise the lessons below it would be refused. */
 static void check_class_answer(struct lists *l, struct job_note *note)
 {
     const char *answer = note->answer;

@@ -135,7 +135,7 @@ const char *shown_settle(struct lists *l, struct shown_table *table, struct show
     return table->is_left_out ? NULL : setting.value;
 }
 
-/* Formats a place. The portal names the file once, but may have another sheet on screen. */
+/* Omits the file, which the portal names once. It keeps the sheet, as another may be on screen. */
 static const char *place_text(struct lists *l, struct place place)
 {
     place.file = NULL;

@@ -103,8 +103,8 @@ const char *shown_answer(struct lists *l, const struct shown_table *table, const
 /* Adds a setting, and asks for its value if that is unknown. Returns the value in effect, or NULL
  * while the question is open, and if the answer leaves the table out. */
 const char *shown_settle(struct lists *l, struct shown_table *table, struct shown_setting setting);
-/* Like shown_settle(), for the table's class. Returns whether the class is known. With may_be_none,
- * "no class" is assumed without a question, unless a class is named further up. */
+/* Like shown_settle(), for the table's class. Returns whether it is settled. With may_be_none,
+ * "no class" is valid, and is assumed without a question unless a class is named further up. */
 bool shown_settle_class(
     struct lists *l, struct shown_table *table, struct class_title *title, bool may_be_none);
 /* Call it when the table has been read. If too many values do not parse, or if `has_unclear`, it

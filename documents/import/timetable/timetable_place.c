@@ -178,7 +178,7 @@ static struct timetable_page *page_of_group(struct timetable_import *import,
         return found->by_teacher;
     }
     if (found->by_label != NULL) {
-        /* If another lesson took this page because of its teacher, use that lesson's page. */
+        /* If another lesson followed its teacher to this page, take the page that it left free. */
         const struct timetable_lesson *other = other_group_on(import, found->by_label, lesson);
         struct timetable_page *left =
             other != NULL ? find_candidates(import, other).by_label : NULL;

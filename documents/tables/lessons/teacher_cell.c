@@ -71,7 +71,7 @@ static bool may_name_class(const char *rest, unsigned grade)
     const size_t letter = lone_letter_size(first);
     const char *behind = first + letter + strspn(first + letter, " ");
     const bool is_last = *behind == '\0' || strchr("(,", *behind) != NULL;
-    /* Only a small б to е means a class here. In «7Б-В Химия» the capital begins the subject. */
+    /* Before more text, б to е may be a class, but in «7Б-В Химия» a capital begins the subject. */
     const bool is_early = strcmp(first, "б") >= 0 && strcmp(first, "ж") < 0;
     bool may =
         letter > 0 && ((*rest != ' ' && (is_last || is_early)) || lone_letter_size(behind) > 0);

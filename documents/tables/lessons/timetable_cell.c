@@ -611,7 +611,8 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
     if (subjects < cell->subjects.count) {
         rooms.count = 1;
     } else if (rooms.count > count) {
-        /* Too many rooms: join them all, or only the last group's if that has its own cell. */
+        /* It is unknown which group has which room, so all rooms are joined. If the last group has
+         * its own cell, only its rooms are. */
         join_rooms(&rooms, cell->piece_begins + 1 == count ? count - 1 : 0, notes);
     }
     for (size_t i = 0; i < count; i++) {

@@ -261,9 +261,9 @@ static bool is_label_among_classes(const struct marking *m, size_t row, size_t c
     return other < m->right;
 }
 
-/* Gives one cell the edit's role. An empty cell gets none, as it continues the heading before it,
- * unless `only`, the range's single heading, fills it. A heading that the user removes keeps its
- * role as HEADING_STRUCK: otherwise its values would go to the neighbouring heading. */
+/* Gives one cell the edit's role. An empty cell continues the heading before it, and gets no such
+ * role unless `only`, the range's one heading, fills it. A single heading that the user removes
+ * keeps its role, as HEADING_STRUCK: otherwise its values would go to its neighbour. */
 static void mark_cell(const struct marking *m, size_t row, size_t column, const char *only)
 {
     const struct sheet *sheet = m->sheet;
@@ -416,7 +416,8 @@ static struct range columns_on_page(
         tail--;
     }
     if (tail == width) {
-        /* A range up to the page's last heading, or to the sheet's edge, does so here too. */
+        /* A range up to the sheet's edge reaches it here too. So does one up to the page's last
+         * heading, because notes may be written beside a page. */
         const uint32_t edge = range.right == source->width ? sheet->width
             : range.right == own_width                     ? width
                                                            : 0;
@@ -541,8 +542,8 @@ static void mark_pages(const struct marking *m, const struct markup_edit *edit)
 
 /* ---- days ---- */
 
-/* Returns the weekday or class of these rows. It may be written in any one of them, or with one
- * letter in each. NULL: the first row has it already, or the rows have several. */
+/* Returns the weekday or class that one of these rows names. A weekday may also have one letter in
+ * each row. NULL: the first row has it already, or the rows have none or several. */
 static const char *name_of_rows(const struct marking *m, size_t column, markup_role *role)
 {
     char letters[DAY_SIZE] = "";

@@ -262,7 +262,7 @@ const char *walk_answer(const struct walk *walk, const struct text_question *que
     return options->ask != NULL ? options->ask(options->arg, question) : NULL;
 }
 
-/* Asks about an unclear heading. An answer is required only if it has values (is_needed). */
+/* Asks about an unclear heading. Only one with values needs an answer, but it applies to all. */
 static void check(const struct walk *walk, struct walk_heading *heading, bool is_needed)
 {
     const bool is_understood = walk->understands == NULL || walk->understands(heading, walk->notes);
