@@ -40,8 +40,8 @@ static bool is_in_tree(struct txn *txn, struct journal *journal, const struct ve
         are_subtrees_right(&tree, position + 1);
 }
 
-/* Returns false. It first scans the table `schools`: a row that is stale after a lost write must
- * count as damage, which a rebuild repairs. The other rows read here are written only once. */
+/* Returns false, after checking the sum of `schools`: a stale row there looks like a difference,
+ * but is damage, which a rebuild repairs. The other rows read here are written only once. */
 static bool differs(struct txn *txn, struct journal *journal)
 {
     uint64_t part = 0;

@@ -79,7 +79,7 @@ void verifier_close_views(struct txn *views);
 /* Appends a struct checkpoint for each school, without its cluster. Only after verifier_end(). */
 int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, struct error *err);
 
-/* Compares a record of another copy, up to the last index taken. `said` is that copy's verdict. */
+/* Compares a record of another copy, up to the last index taken. `said` is its verdict, or NULL. */
 int verifier_compare(struct verifier *verifier, const struct record *record,
     const struct verdict *said, struct error *err);
 

@@ -40,8 +40,8 @@ const struct fact *notifications_digests(struct facts *facts, uint32_t hour);
 /* The newest DaysProgress, and its through_index. NULL and 0: there is none. */
 const struct fact *notifications_days(struct facts *facts);
 uint64_t notifications_days_through(struct facts *facts);
-/* Returns the entry after which the subscription's next digest begins, if digests of its hour are
- * sent up to through_index. So changing the hour skips no entry, and repeats none. */
+/* Returns the entry after which the subscription's next digest begins, if front ends have taken on
+ * its hour's digests up to through_index. So changing the hour skips no entry, and repeats none. */
 uint64_t notifications_digest_start(const struct fact *subscription, uint64_t through_index);
 /* Returns the PrintoutRequested in force, or NULL if nobody wants this pupil's diary printed. */
 const struct fact *notifications_printout(struct facts *facts, uint64_t pupil);

@@ -45,8 +45,8 @@ bool questions_has_guardian(
 
 /* The newest ChoiceMade for the pupil among the first `count` of them. NULL: there is none. */
 const struct fact *questions_last_answer(const struct question *q, uint64_t pupil, size_t count);
-/* Whether the pupil's other guardians are notified of this item of `answers`. A guardian's first
- * answer notifies nobody, because a notification for each answer would double the number of SMS. */
+/* Whether the pupil's other guardians are notified of this item of `answers`. They are if it
+ * changes the choice, or is a first answer by the staff. All answers would double the SMS count. */
 bool questions_is_news(const struct question *q, const struct fact *answer);
 /* Returns the pupil's choice in force, from 1, or 0 if there is none. */
 uint32_t questions_choice_of(const struct question *q, uint64_t pupil);

@@ -68,8 +68,9 @@ static bool add_class_of(
     return enrolled == NULL || add_class(bells, enrolled->move.to, is_dated ? day : 0);
 }
 
-/* Returns the classes of the page's pupils. From feature level 13 on, a class counts only after its
- * pupil joins the group. Otherwise it would change days off, times and pay of earlier lessons. */
+/* Returns the classes of the page's pupils. If a pupil joined a group at feature level 13 or later,
+ * his class counts only from that day on. Otherwise it would change the days off, the times and the
+ * pay of earlier lessons. */
 static const struct bells_classes *classes_of(struct bells *bells, const struct fact *opened)
 {
     if (bells->classes.page == opened->page.page) {

@@ -79,6 +79,7 @@ struct page_teachers {
 };
 /* Returns a new PageTeacher with the person's name. NULL: no memory. */
 Zhurnal__V1__PageTeacher *pages_new_teacher(struct source *source, uint64_t person);
+/* Adds the person to the list, unless he is there already. */
 bool pages_add_teacher(struct source *source, uint64_t person, struct page_teachers *list);
 /* Adds those who taught the page on one of the days. */
 bool pages_teachers(struct source *source, const struct fact *opened, struct day_span days,

@@ -274,7 +274,8 @@ static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
     return ok;
 }
 
-/* A timetable item may have its own times. A moved lesson keeps them if its slot has no bell. */
+/* A timetable item may have its own times. A moved lesson keeps them only if its new slot has no
+ * bell. */
 static void use_own_times(const struct schedule_lesson *lesson,
     const Zhurnal__V1__TimetableHour *hour, struct lesson_time *time)
 {

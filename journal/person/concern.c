@@ -207,7 +207,7 @@ struct thread {
     uint64_t about; /* The child that one of these messages names. */
     bool is_foreign;
     bool has_guardian; /* The guardian who gets the export wrote in the thread, or was named. */
-    /* The person wrote or received the last message: in any role; as a pupil or guardian. */
+    /* The person wrote or received the last message. The second is only for a family's role. */
     bool is_his, is_his_as_family;
 };
 

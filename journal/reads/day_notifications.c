@@ -24,7 +24,7 @@ struct response {
     const Zhurnal__V1__NoticeRef *only;
     Zhurnal__V1__ListNoticesResponse *reply;
     struct day_differences claimed;
-    struct day_differences later; /* The changes after those, up to the newest DaysProgress. */
+    struct day_differences later; /* From `claimed` to the newest DaysProgress, if has_later. */
     bool has_later;
     struct day_differences beyond; /* The same two indexes as `claimed`, but for later days. */
     bool has_beyond;

@@ -32,7 +32,7 @@ static Zhurnal__V1__DiaryLesson *insert_line(struct source *source,
     const struct diary_line empty = {.enrolment = enrolment, .day = work->day};
     Zhurnal__V1__DiaryLesson *lesson = diary_line_read(source, &empty, 0);
     *line = empty;
-    line->has_due = true; /* Set after the read, which would else add other pupils' homework. */
+    line->has_due = true; /* Set only now, or the read would add other pupils' homework. */
     size_t position = 0;
     while (position < lines->n_at && is_before(lines->at[position], work)) {
         position++;

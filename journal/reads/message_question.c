@@ -55,7 +55,8 @@ bool message_question_is_open(struct reading *reading, const struct fact *fact)
     return false;
 }
 
-/* Returns when somebody else last changed the answer after this guardian's own, or 0. */
+/* Returns when somebody else last changed the answer. Returns 0 if nobody has, if this guardian has
+ * answered since, or if his link was closed at that time. */
 static int64_t changed_at_ms(const struct question *q, uint64_t guardian, uint64_t pupil)
 {
     const struct fact *answer = questions_last_answer(q, pupil, q->answers.count);

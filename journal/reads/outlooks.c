@@ -382,8 +382,8 @@ bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest 
     bool ok = true;
     ref.index = asked->digest->through_index;
     ref.event = UINT16_MAX;
-    /* Read the diaries only as far as families are notified. A newer change might be undone before
-     * that, and nobody would then be told. */
+    /* Read the diaries without changes that no DaysProgress covers yet. Such a change may still be
+     * undone, and nobody would be notified of that. */
     source_init(&diaries, source->reader, source->facts.school,
         days_index > ref.index ? days_index : ref.index, source->arena);
     r.today = civil_day_of_number(reply->school_time_ms / MS_IN_DAY);

@@ -366,8 +366,8 @@ static void note_homework(struct file_owner *owner, const struct fact *homework)
     owner->pupil = pupil;
 }
 
-/* Logs only owners whose file the actor may read: two families may upload the same file, and
- * neither must learn that the other opens it. */
+/* The owner of a work or message is logged only if the actor may read the file there. Two families
+ * may upload the same file, and neither must learn that the other opens it. */
 static bool find_owner(void *arg, struct fact_list row, const struct fact *fact)
 {
     struct file_owner *owner = arg;

@@ -20,8 +20,9 @@ struct unusual_action {
     uint32_t event;
     int64_t recorded_at_ms;
     uint64_t author;
-    uint64_t person; /* Whose account or name it is; of a link, the pupil. 0: the whole school. */
-    uint64_t other;  /* The parent of a link, or the dropped id. 0: none. */
+    /* Whose account or name it is; of a link, the pupil; of a merge, the kept id. 0: the school. */
+    uint64_t person;
+    uint64_t other; /* The parent of a link, or the dropped id. 0: none. */
 };
 
 struct unusual_search {

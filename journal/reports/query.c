@@ -44,6 +44,7 @@ static int fail(struct run *run, int result)
 
 /* ---- opening ---- */
 
+/* Prepares the statement, and binds those arguments of the report that it names. */
 static int prepare(struct run *run, const char *sql, sqlite3_stmt **statement)
 {
     const struct report *report = run->query->report;

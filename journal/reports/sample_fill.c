@@ -123,7 +123,8 @@ static void add_earlier(struct adding *a, uint64_t index)
 }
 
 /* Adds the earlier entries that the register of corrections needs: the lessons of these events, and
- * all that the current entry replaces or voids in them. A work's lesson came with the work. */
+ * all that the current entry replaces or voids in them. A work's lesson was added with the work,
+ * because works are never left out. */
 static void add_lessons(struct adding *a, const Zhurnal__V1__Draft *draft)
 {
     uint64_t done = 0;

@@ -123,7 +123,7 @@ static void on_level_of_families(sqlite3_context *context, int count, sqlite3_va
 }
 
 /* Whether two lessons count as one paid hour. Lessons recorded below feature level 13 were paid by
- * slot number, so for them the slots must be equal too. */
+ * slot number, and must lose no paid hour, so for them the slots must be equal too. */
 static bool is_one_hour(struct hour a, struct hour b)
 {
     return (a.time.slot == b.time.slot || (a.is_new && b.is_new)) &&

@@ -327,7 +327,7 @@ static void add_secondary(const struct overall_pupil *p, uint64_t carrier, struc
 
 /* ---- the proposal ---- */
 
-/* A 2 for a half-year needs no retake, so a failing mark counts here only from a year's mark up. */
+/* A 2 for a half-year needs no retake, so it enters the proposal like any other number. */
 bool overall_awaits(const struct overall_term *term)
 {
     const struct fact final = {

@@ -192,7 +192,7 @@ bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index)
 
 /* ---- the person ---- */
 
-/* Whether another id was ever merged into this one, which may then have marks on its pages. */
+/* Whether another id was ever merged into this one. This id may have marks on the other's pages. */
 static bool was_ever_kept(struct facts *facts, uint64_t person)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PUPIL, person, 0);

@@ -7,7 +7,7 @@
 
 /* ---- roles ---- */
 
-/* Whether the person has or had an assignment of this kind. Each event checks for which page. */
+/* Whether the person has or had an assignment of this kind. Its page is checked for each event. */
 static bool had_assignment(
     struct validation *j, struct fact_list list, uint16_t kind, uint64_t person)
 {

@@ -110,8 +110,8 @@ static const Zhurnal__V1__Event *make_whole(struct validation *j, const struct f
     return whole != NULL ? whole : j->event;
 }
 
-/* Checks an event that names an id which was merged into `kept`. A teacher's may, as it may have
- * waited in a browser. BY_OFFICE may not: those edit the lists, and must know whom they mean. */
+/* A teacher's event may name an id that was merged into `kept`, as it may have waited in a browser.
+ * The roles of BY_OFFICE may not, because they edit the lists, and must know whom they mean. */
 static bool check_dropped_id(struct validation *j, uint64_t kept)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
@@ -120,9 +120,9 @@ static bool check_dropped_id(struct validation *j, uint64_t kept)
         validator_refuse_about(j, RULE_PERSON_MERGED, kept);
 }
 
-/* Checks the ranges of numbers. It runs last, so that the event's own rule decides the refusal for
- * a value that both refuse. It reads only what the client sent. A correction or a void must repeat
- * the day of its event, so that day may be out of range. */
+/* Checks the ranges of numbers. It runs last, so that a value which the event's own rule refuses
+ * keeps the refusal that clients know. It reads only what the client sent. A correction or a void
+ * must repeat the day of its event, so that day may be out of range. */
 static bool check_ranges(struct validation *j)
 {
     if (j->ranges == NULL) {

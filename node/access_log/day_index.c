@@ -61,6 +61,7 @@ uint32_t day_key_of_gaps(void)
     return key_of('G', 0, 0);
 }
 
+/* Sorts the numbers in the buffer, and returns their count. */
 static size_t sort(struct buffer *numbers)
 {
     size_t count = numbers->size / sizeof(uint64_t);

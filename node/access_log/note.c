@@ -148,7 +148,7 @@ static void write_line(struct readers *readers, const struct note *note, struct 
     readers_write(readers, line);
 }
 
-/* Returns the role to log. If none is set, as in a refusal, a one-role certificate supplies it. */
+/* If the actor names no role, a certificate with only one role supplies it, even for a refusal. */
 static uint32_t role_of(const struct note *note)
 {
     const uint32_t roles = limited_roles(note->caller) & ~1U;
@@ -170,7 +170,7 @@ static void note_school(struct readers *readers, const struct note *note, uint64
         line.person = object->reader != 0 ? object->reader : note->actor->person;
         const uint32_t role = object->role != 0 ? object->role : role_of(note);
         line.role = role <= ZHURNAL__V1__ROLE__ROLE_SYSTEM ? role : 0;
-        /* A wrong request that names nobody gets no object, or it is listed for all pupils. */
+        /* A wrong request that names nobody must not be listed for every pupil of the school. */
         line.kind =
             is_wrong && object->kind == READ_OBJECT_SCHOOL ? READ_OBJECT_NONE : object->kind;
         line.object = object->id;

@@ -78,7 +78,7 @@ static const Zhurnal__V1__RunReportResponse *ask(
 }
 
 /* Adds a query's one row to the counts. Its first value is the number of pupils behind the other
- * values. In a small school all counts are hidden, even those not tied to a number of pupils. NULL
+ * values. In a small school all TOTALS_OF_PUPILS counts are hidden, whatever that number is. NULL
  * leaves a count unknown, so a query returns it only where nothing is recorded. */
 static void take(
     struct counting *c, const char *prefix, const Zhurnal__V1__RunReportResponse *answer)
