@@ -12,7 +12,7 @@
 #include "node/backup/own_backups.h"
 #include "node/service/backup.h"
 
-enum { CHAIN_CHECK_BYTES = 32 << 20 }; /* Bytes read of the increments, and of the full backup. */
+enum { CHAIN_CHECK_BYTES = 32 << 20 }; /* Read limit for increments, and for the full backup. */
 
 /* The state of the check of one backup chain. Zero it before its first use. */
 struct chain_check {

@@ -380,8 +380,8 @@ static unsigned loss_of(const struct store *store, int status)
     return status == STATUS_PRECONDITION ? STATE_LOG_LOST | STATE_PROMISES_LOST : STATE_WHOLE;
 }
 
-/* Marks the log as lost. A node that is unsure of its log's end must enter a term above all that it
- * has been in. A node that has lost its term and vote knows no such term. */
+/* A node that is unsure of its log's end must enter a term above all that it has been in. A node
+ * that has lost its term and vote knows no such term, so this marks its log as lost. */
 static int lose_end(struct store *store, struct error *err)
 {
     int status = state_mark(&store->state, store->state.loss | STATE_LOG_LOST);

@@ -112,7 +112,7 @@ void driver_hear_rival(
     if (behind && !d->gone.gives_way) {
         take_turn_in(d, 0);
     } else if (equal ? place_of(d, rival) < place_of(d, d->options.node) : !behind) {
-        /* Stop asking for good: the rival's answers may take longer than one cycle of turns. */
+        /* Skip all later turns too: the rival's answers may take longer than a cycle of turns. */
         d->gone.gives_way = true;
         d->gone.due_ms = 0;
     }

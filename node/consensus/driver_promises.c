@@ -57,8 +57,8 @@ bool driver_is_voter(const struct driver *d, uint64_t node)
     return membership_votes(&d->raft.configuration, node);
 }
 
-/* A node with a stuck write cannot lead: libraft begins no election before all writes are done, and
- * on a full or hanging disk they may never be done. */
+/* A node with a stuck write cannot be elected: libraft begins no election before all writes are
+ * done, and on a full or hanging disk they may never be done. */
 bool driver_could_lead(const struct driver *d)
 {
     uint64_t patience_ms = 2 * (uint64_t)d->options.election_timeout_ms;

@@ -405,6 +405,7 @@ static char *on_scrape(void *arg, size_t *size)
     return metrics_text(&d->metrics, size);
 }
 
+/* The group must already exist. */
 static int open_metrics(struct daemon *d, struct error *err)
 {
     const struct config_listen *listen = &d->config->metrics;

@@ -165,7 +165,7 @@ void daemon_follow_settings(struct daemon *daemon);
 void daemon_preview_settings(struct daemon *daemon);
 /* Logs each `refuse` of the configuration that matches no known certificate. */
 void daemon_warn_of_refusals(const struct daemon *daemon);
-/* For SIGHUP: rereads the keys `refuse` and `recipient`, and the CA's file of signed settings. */
+/* For SIGHUP: rereads `refuse`, `recipient`, and the signed settings beside the CA certificate. */
 void daemon_reload(struct daemon *daemon);
 
 /* daemon_world.c */

@@ -14,8 +14,8 @@
 
 enum {
     ERASURE_PROGRESS_EVERY_MS = 10000,
-    ERASURE_PROGRESS_SOON_MS =
-        1000, /* The pause between searches while entries come, or an erasure is unfinished. */
+    /* The pause while entries come or an erasure is unfinished, as somebody may be waiting. */
+    ERASURE_PROGRESS_SOON_MS = 1000,
 };
 
 struct erasure_progress_found {

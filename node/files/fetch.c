@@ -262,6 +262,7 @@ static bool ask_next(struct files *files)
     return line != NULL;
 }
 
+/* Chooses a member for each fetch that needs one, and ends those that have none left to ask. */
 static void choose_sources(struct files *files)
 {
     struct fetch *next;

@@ -372,7 +372,7 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     }
 }
 
-/* First applies all committed entries: after a missed deletion the upload would be refused. */
+/* Waits until all committed entries are applied: a missed deletion would get the upload refused. */
 static void start(struct read *read)
 {
     uint64_t committed = group_status(read->service->group).driver.commit_index;

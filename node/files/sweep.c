@@ -476,8 +476,8 @@ static bool is_alone(const struct files *files)
     return driver_members(group_driver(files->service->group), members) == 1;
 }
 
-/* Begins a full comparison of the files with the log. It is due by the timer, after an erasure
- * record, on a new leader, when the log's time has jumped, and when the clocks agree again. */
+/* Begins a full comparison of the files with the log: by the timer, after an erasure record, when
+ * this node has become the leader, when the log's time has jumped, or the clocks agree again. */
 static void begin_round_if_due(
     struct files *files, const struct group_status *status, uint64_t now_ms)
 {

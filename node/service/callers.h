@@ -66,6 +66,7 @@ int callers_note_configured(struct callers *callers, const struct identity *iden
 int callers_encode(const struct callers *callers, struct buffer *out);
 void callers_decode(struct callers *callers, struct bytes encoded);
 
+/* Fills both messages. They point into the certificate, which must outlive them. */
 void callers_describe(const struct certificate *certificate, Zhurnal__V1__CallerStatus *status,
     Zhurnal__V1__Principal *principal);
 

@@ -231,6 +231,7 @@ static int read_record(
         : STATUS_OK;
 }
 
+/* Reads the verdicts of `count` records, or of fewer if they fill the piece. */
 static int read_records(struct replay *replay, const struct journal_reader *reader, size_t count)
 {
     struct arena *arena = &replay->read.arena;

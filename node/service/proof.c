@@ -90,7 +90,7 @@ static size_t count_cosigners(const struct cosignatures *all, const struct check
 }
 
 /* Gives the receipt a checkpoint, and the proof that its entry is in it. The node signs the
- * checkpoint anew, so it takes a cosigned one only if its epoch and root are those of this node. */
+ * checkpoint anew, so it takes a cosigned one only of its own epoch, with a root its tree had. */
 static int prove_entry(struct proof_read *own, const struct journal_reader *reader)
 {
     struct receipt *receipt = &own->receipt;

@@ -96,7 +96,7 @@ struct read {
     bool running;
     int status;
     /* The functions of struct read_hooks may use the fields below. */
-    bool has_end; /* Set it once the last index to send is fixed, so that no newer data comes. */
+    bool has_end; /* Set it once the last index to send is fixed. Later runs add nothing newer. */
     struct service *service;
     struct rpc_call *call;
     /* A copy for the pool: the connection may be closed while the function runs. */

@@ -114,7 +114,7 @@ struct service {
     bool needs_attention;     /* zhurnalctl check would not say OK. */
     struct alert_board alerts;
     uint64_t slowest_flush_ms; /* In the last 5 to 10 minutes. */
-    struct pool_stuck stuck;   /* A job of the pool that hangs, or the applying of entries. */
+    struct pool_stuck stuck;   /* Work that hangs: a job of the pool, or applying entries. */
     struct disk_space disk;
     char disk_clear[DISK_CRYPT_TEXT_SIZE]; /* Why the disk does not seem encrypted. Empty: it is. */
     uint64_t damaged_index;                /* This record of the log cannot be read. 0: all can. */

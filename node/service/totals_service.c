@@ -64,7 +64,7 @@ static void step_done(struct read *read)
     struct totals_service *all = read->service->totals;
     const uint64_t now_ms = uv_now(read->service->loop);
     if (own->step == CHECKING) {
-        /* The time limit includes the wait in the queue, so that no call misses its deadline. */
+        /* The wait in the queue counts too, or with many callers they would miss deadlines. */
         own->until_ms = now_ms + TOTALS_TURN_MS;
         own->step = COUNTING;
         TAILQ_INSERT_TAIL(&all->queue, own, link);

@@ -52,7 +52,7 @@ static void ask(struct crash_check *check, uint64_t node)
     }
 }
 
-/* Asks for a rebuild only after all members have answered: the last may report the same crash. */
+/* Asks for a rebuild only after all calls have ended: the last one may report the same crash. */
 bool crash_check_turn(struct crash_check *check, const struct service *service, uint64_t now_ms)
 {
     if (check->open_calls > 0 || now_ms < check->next_ms) {

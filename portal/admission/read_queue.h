@@ -34,7 +34,7 @@ enum {
 enum read_kind {
     READ_AFTER_SAVE,
     READ_OF_BEGUN_SCREEN,
-    READ_OF_SCREEN, /* A new screen's first read. read_priority.h chooses this or one above. */
+    READ_OF_SCREEN, /* A read without priority. read_priority.h chooses this or one above. */
     READ_IN_BACKGROUND,
     READ_KINDS
 };

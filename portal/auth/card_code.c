@@ -74,8 +74,8 @@ static void refuse(struct http_request *request, enum grpc_code code, const char
 }
 
 /* Limits wrong guesses. The journal limits how often a code's number is drawn, so wrong numbered
- * codes count per session, and delay no other. Guesses of reserve codes count for all sessions
- * together, because any number of sessions can ask for one. */
+ * codes count per session, and delay no other. Guesses of reserve codes count for all of the
+ * person's sessions together, because any number of sessions can ask for one. */
 bool card_code_check(struct portal *portal, struct http_request *request,
     const struct portal_session *session, const struct card_answer *answer)
 {

@@ -16,9 +16,10 @@ enum {
 
 /* What the journal says of the session's person. */
 struct card_holder {
-    bool is_protected;   /* The school asks its staff for cards today. */
-    bool is_staff;       /* The person has a role of the staff, or a card. */
-    uint8_t family_role; /* The zhurnal.v1.Role without a code. Not 0, even if she has none. */
+    bool is_protected; /* The school asks its staff for cards today. */
+    bool is_staff;     /* The person has a role of the staff, or a card. */
+    /* The zhurnal.v1.Role to use if no code is given. Not 0, even if the person lacks it. */
+    uint8_t family_role;
 };
 
 /* Limits the session by the code that it gave: sets family_role, lacks_code and only_reads. */
@@ -28,7 +29,7 @@ void card_proof_limit_session(
 bool card_proof_is_shown(const struct session_card *card);
 /* Whether the session still waits for a code: none was given, and the person has not declined. */
 bool card_proof_is_awaited(const struct portal_session *session);
-/* Needs a full sign-in: a password, even with a reserve code, must not lock the owner out. */
+/* Somebody who knows only the password, or also a reserve code, must not lock the owner out. */
 bool card_proof_may_change_account(const struct portal_session *session);
 
 /* The cookie that replaces the code on a personal device. It is valid only for the session's

@@ -58,7 +58,7 @@ struct portal_session {
     /* The person has signed in by a one-time code, and may only set a password. */
     bool needs_password;
     bool by_proxy; /* A proxy has signed the person in, and says so with each request. */
-    bool by_mail;  /* Signed in by an e-mailed code, so an expired password is accepted. */
+    bool by_mail;  /* Signed in by an e-mailed code, so the stored credential may have expired. */
     bool stays;    /* The long session of a family. */
     /* 0: the session has all of the person's roles. Otherwise it has only family roles (a long
      * session, or no card code given), and this is its default zhurnal.v1.Role. */

@@ -83,7 +83,8 @@ json_t *signin_describe_own(const struct portal *portal, const struct portal_ses
     const struct keys_owner owner = {.school = session->school, .person = session->person};
     json_t *object = signin_describe(session);
     proxy_describe(portal, session->by_proxy, object);
-    if (session->lacks_code) { /* No key without the card code: it decrypts stored marks. */
+    /* Without the card code, send no key: it would open drafts and marks in a shared browser. */
+    if (session->lacks_code) {
         return object;
     }
     keys_browser_key(&portal->keys, &owner, key);

@@ -45,7 +45,7 @@ struct nodes_answer {
     bool is_overload; /* The portal itself is too busy. It has written nothing to a node. */
     bool has_age;     /* False: the node is of an older version, and may lag without saying so. */
     uint64_t age_ms;  /* The data's age, as the node reports it. UINT64_MAX: unknown. */
-    /* Not 0: all nodes have stale data, and the answer is as of this time since 1970 UTC. */
+    /* Not 0: no node gave fresh data, and the answer is as of this time since 1970 UTC. */
     int64_t as_of_ms;
 };
 typedef void (*nodes_cb)(void *arg, const struct nodes_answer *answer);

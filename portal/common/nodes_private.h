@@ -18,7 +18,7 @@ struct nodes_link {
     struct nodes *cluster;
     char address[CONFIG_NAME_SIZE];
     struct rpc_channel *channel;       /* For ordinary calls. NULL: this slot has no node. */
-    struct rpc_channel *watch_channel; /* Keeps watches and reports apart from calls. Or NULL. */
+    struct rpc_channel *watch_channel; /* For watches and reports, to block no call. May be NULL. */
     unsigned closing;                  /* Channels that were closed, and may still call back. */
     char why[NODES_WHY_SIZE];          /* The last failure of the connection. */
     enum probed_state probed_state;

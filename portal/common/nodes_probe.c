@@ -11,7 +11,7 @@
 
 /* ---- old data ---- */
 
-/* Whether the node's data is up to date. Other refusals may come before it checks the age. */
+/* Only these codes prove fresh data: a node may give other refusals before it checks the age. */
 static bool is_fresh(const struct rpc_result *result)
 {
     return result->code == GRPC_OK || result->code == GRPC_NOT_FOUND;
