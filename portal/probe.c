@@ -252,7 +252,7 @@ static bool take(struct probe *probe, struct target *target, const char *failure
     return target->result != before;
 }
 
-/* Takes the thread's results. If a reload has come meanwhile, the next probes stay due at once. */
+/* Takes the thread's results. After a reload, targets may be gone, and the next round is due. */
 static bool end_round(struct probe *probe, const struct signed_settings *settings, uint64_t now_ms)
 {
     bool has_changed = false, is_uncertain = false;

@@ -63,7 +63,7 @@ static int open_school(
     return status;
 }
 
-/* Adds the school to the list, and opens it. It stays in the list even if it cannot be opened. */
+/* Adds the school to the list, unless memory is out, and opens it. It stays if opening fails. */
 static int add_school(struct site *site, uint64_t id, struct error *err)
 {
     struct site_school *school = calloc(1, sizeof *school);

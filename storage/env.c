@@ -434,7 +434,7 @@ static void put(
     if (may_write(txn, value->mv_size)) {
         MDB_val k = val_of(key);
         MDB_cursor **kept = kept_for(txn, table);
-        /* MDB_APPEND avoids the cached cursor, which could append to the wrong page. */
+        /* Do not append by the cached cursor: after reaching the end, it would use its own page. */
         int rc = kept != NULL && *kept != NULL && (flags & MDB_APPEND) == 0
             ? mdb_cursor_put(*kept, &k, value, flags)
             : mdb_put(txn->mdb, table.dbi, &k, value, flags);

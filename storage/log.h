@@ -64,7 +64,7 @@ struct log_files {
     bool recovered;     /* The write-ahead frames that are not in LMDB were read into memory. */
     unsigned fills_due; /* LMDB commits still needed before a write-ahead frame may be written. */
     uint64_t filled;    /* LMDB holds the data of all write-ahead frames before this number. */
-    size_t waiting;     /* About how many bytes of the write-ahead file are not yet in LMDB. */
+    size_t waiting;     /* About how many bytes LMDB needs for the frames that it still lacks. */
     size_t group_count;
     struct log_group *groups[LOG_GROUPS_MAX];
     _Atomic uint64_t scrubbed; /* Texts erased up to this index are gone: see log_scrubbed(). */

@@ -71,7 +71,7 @@ int log_scrubbed_delete(struct log_files *files)
     return directory_sync_parent(path);
 }
 
-/* The file gets frame 0, since earlier states of this database had no erased texts either. The lock
+/* The file gets frame 0, as earlier states of this database lacked the erased texts too. The lock
  * is held during its flush: readers wait, and a repair deletes the file only afterwards. */
 int log_scrub_note_clean(const struct log *log, uint64_t erasure_record)
 {

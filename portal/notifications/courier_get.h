@@ -16,7 +16,7 @@ struct courier_get {
 
     const char *failure; /* A static text. NULL: a server has answered. */
     long status;
-    /* The answer's header; the server's IP. Or "". */
+    /* The value of that header in the answer, and the server's IP address. Empty: there is none. */
     char received[COURIER_HEADER_SIZE], ip[COURIER_IP_SIZE];
     int64_t begins_ms, ends_ms; /* The validity of the server's certificate. 0: not known. */
 };

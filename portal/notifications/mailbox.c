@@ -62,7 +62,7 @@ static uint32_t period_of(int64_t at_ms)
     return (uint32_t)(at_ms / MAILBOX_PERIOD_MS);
 }
 
-/* Shifts the counts to the current period. If the clock was set back, they count for a new day. */
+/* Shifts the counts to the current period. If the clock was set back, they last a day more. */
 static void advance(struct tally *tally, int64_t now_ms)
 {
     const uint32_t period = period_of(now_ms);

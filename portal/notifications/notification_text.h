@@ -58,7 +58,7 @@ const char *notification_with(uint32_t number);
 const char *notification_date(uint32_t day, bool is_short, char out[NOTIFICATION_DATE_SIZE]);
 /* Returns the name of the school subject. A substitution may cover all subjects of a colleague. */
 const char *notification_lesson(const Zhurnal__V1__Notice *notification);
-/* Whether it announces a message in the journal. A lesson comment shares the topic, but is none. */
+/* Whether it announces a message in the journal. False for a lesson comment, of the same topic. */
 bool notification_is_letter(const Zhurnal__V1__Notice *notification);
 
 #endif

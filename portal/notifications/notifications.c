@@ -587,6 +587,7 @@ static void log_failure(const struct notifications *n, const struct courier_answ
     }
 }
 
+/* Ends the attempt to send n->message. */
 static void note_answer(struct notifications *n, const struct courier_answer *answer)
 {
     struct item *first = n->message.items[0];

@@ -254,8 +254,8 @@ static unsigned count_unblamed(const struct pacing *pacing, unsigned server)
     return count;
 }
 
-/* Counts a refusal towards PACING_REFUSALS_MAX. COURIER_FAILED reaches that limit at once, unless
- * the server has just worked, because there may be no other address to try. */
+/* Counts a refusal towards PACING_REFUSALS_MAX. There may be no other address to try, so
+ * COURIER_FAILED reaches that limit at once, unless the server has just worked. */
 static void count_against(
     struct pacing_server *server, enum courier_outcome outcome, uint64_t now_ms)
 {

@@ -108,6 +108,7 @@ void spool_remove(const struct spool_batch *batch)
 
 /* ---- after a start ---- */
 
+/* Reads the next number of a file's name, and skips the hyphen that must follow it. */
 static bool read_number(const char **at, uint64_t *number)
 {
     enum { DECIMAL = 10 };

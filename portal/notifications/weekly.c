@@ -27,8 +27,8 @@ struct sent {
     int64_t at_ms;
 };
 
-/* Returns the offset of the person's record, and sets *at_ms. Without one, returns the file's
- * end. */
+/* Returns the offset of the person's record, and sets *at_ms. Without a record, it returns the
+ * file's end and leaves *at_ms as it is. */
 static off_t find(int file, uint64_t person, int64_t *at_ms)
 {
     struct sent records[RECORDS_AT_ONCE];

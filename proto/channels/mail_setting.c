@@ -208,6 +208,7 @@ static void derive(
     (void)crypto_kdf_derive_from_key(key, KEYS_KEY_SIZE, subkey, "zhsettin", district);
 }
 
+/* Encrypts the text into `sealed`, and wipes the text. */
 static void seal(char *text, size_t size, const uint8_t district[KEYS_KEY_SIZE], enum subkey subkey,
     uint8_t *sealed)
 {

@@ -16,7 +16,7 @@ enum {
     NOTES_FIRST = 16,
     NOTE_SIZE = 32,
     LOW_NUMBERS = 64,
-    FIELDS_MAX = 128, /* Messages with more fields go to protobuf-c, which allocates a bitmap. */
+    FIELDS_MAX = 128, /* decode_plain() stops at more: protobuf-c then allocates a bitmap. */
 };
 
 struct decoder {

@@ -26,7 +26,7 @@ struct tree_entry {
     const uint8_t *verdict_hash; /* The 32-byte hash of the entry's verdict. */
 };
 
-/* True if erasing would not change the payload. Its tree leaf then equals its leaf in the log. */
+/* True if erasing changes nothing. The tree leaf then equals the leaf of the running digest. */
 bool tree_leaf_is_bare(struct bytes payload);
 
 enum tree_part {

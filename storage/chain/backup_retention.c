@@ -29,7 +29,8 @@ static bool follows_jump(const struct backup_retention *retention, const struct 
             llabs(chain->ahead_ms - before->ahead_ms) > TRUSTED_TIME_JUMP_MS);
 }
 
-/* Whether `keep` newer chains were read back whole. With `if_whole`, unread chains count too. */
+/* Whether `keep` newer chains, read back whole, displace this one. With `if_whole`, unread chains
+ * count too. A chain begun after a clock jump counts only if this one is old anyway. */
 static bool is_pushed_out(
     const struct backup_retention *retention, const struct own_chain *chain, bool if_whole)
 {

@@ -30,7 +30,7 @@ int backup_copies_init(struct backup_copies *copies, const char *backup_path,
 /* ---- one copy ---- */
 
 size_t backup_copy_size(bool sealed, uint64_t size);
-/* Encrypts a file into backup_copy_size(true, …) bytes at `out`. Only for encrypted backups. */
+/* Encrypts a file into backup_copy_size(true, …) bytes at `out`. A plain copy is just the file. */
 int backup_copy_seal(const struct stored_file *file, struct bytes data,
     const uint8_t recipient[BACKUP_CIPHER_KEY_SIZE], uint8_t *out, struct error *err);
 /* Whether the copy is whole, as far as one can see without the private key. */

@@ -307,7 +307,7 @@ static void check_losses(struct health *health, const struct health_view *view)
     }
 }
 
-/* Explains why there is no leader. If most members answer, slow disks are taken as the cause. */
+/* Explains why there is no leader. Blames slow disks if it finds some and most members answer. */
 static void find_no_leader(struct health *health, const struct health_view *view)
 {
     struct detail slow = {0};

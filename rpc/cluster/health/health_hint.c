@@ -71,7 +71,7 @@ static void low_level(struct health_hint *hint, const struct health_view *view)
     }
 }
 
-/* Finds nodes that cannot use the key for checkpoints. Older nodes do not report this. */
+/* Finds nodes that cannot use the key for checkpoints. Older nodes are left to mixed_versions(). */
 static void no_log_key(struct health_hint *hint, const struct health_view *view)
 {
     char reason[DETAIL_SIZE];

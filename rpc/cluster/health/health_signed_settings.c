@@ -204,7 +204,8 @@ void health_hint_clear_backups(struct health_hint *hint, const struct health_vie
     }
 }
 
-/* Finds signed settings that are not in the log because the feature level is too low for that. */
+/* Finds signed settings that are not in the log because the feature level is too low for that. At a
+ * high enough level, the leader records them within moments. */
 void health_hint_unrecorded(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count && hint->text[0] == '\0'; i++) {

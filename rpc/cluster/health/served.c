@@ -311,8 +311,9 @@ void health_check_served(struct health *health, const struct health_view *view)
 
 enum proof { PROOF_NONE, PROOF_FROM_BEFORE_RESTORE, PROOF_HOLDS };
 
-/* Finds whether the address is proven to have worked, by a probe or a browser. A revoked or removed
- * portal may have been on another machine, so its probes do not count. */
+/* Finds whether the address is proven to have worked, by a probe or a browser. A probe that has
+ * worked once is proof even if it fails now: its result then decides. A revoked or removed portal
+ * may have been on another machine, so its probes do not count. */
 static enum proof find_proof(const struct health_view *view, const struct served *served,
     const struct served_portal *portal, const char *sub_name)
 {

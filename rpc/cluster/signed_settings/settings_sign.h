@@ -23,7 +23,8 @@ struct settings_signer {
 int signed_settings_revoke(const struct settings_signer *signer, enum identity_kind kind,
     const char *name, struct error *err);
 
-/* Revokes a portal's certificates. `node` is the node on the portal's machine, or 0 if none. */
+/* Revokes a portal's certificates, unless they are revoked already. `node` is the node on the
+ * portal's machine, or 0 if none. */
 int signed_settings_revoke_portal(
     const struct settings_signer *signer, const char *name, uint64_t node, struct error *err);
 

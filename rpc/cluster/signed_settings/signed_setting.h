@@ -48,7 +48,7 @@ struct signed_setting {
     /* If a revocation is tied to an epoch: that epoch, and the revoked machine's node. Else 0. */
     uint64_t epoch, machine;
     uint8_t recipient[SIGNED_RECIPIENT_SIZE];
-    /* These are set for SIGNED_VALUE. If `value` and `sealed` (encrypted) are empty, it unsets. */
+    /* These are for SIGNED_VALUE. If `value` and `sealed` (encrypted) are empty, `key` is unset. */
     const char *key, *value; /* Escape `value` before showing it. */
     struct bytes sealed;
     /* These are set for SIGNED_TAKEOVER. */
