@@ -70,9 +70,9 @@ def columns(count, node):
 def tables(count, node, file):
     ctl(node, "export", "--sqlite", file, "--with-texts")
     with contextlib.closing(sqlite3.connect(file)) as db:
-        lost = [f"{table}.{name}" for table, names in promised("export_tables.txt").items()
-                for name in set(names) - {column[0] for column in db.execute(f"SELECT * FROM {table}").description}]
-        count.expect("the export has all promised tables and columns", not lost, lost)
+        changed = [table for table, names in promised("export_tables.txt").items()
+                   if [column[0] for column in db.execute(f"SELECT * FROM {table}").description][:len(names)] != names]
+        count.expect("the export has all promised tables, and their columns in their places", not changed, changed)
         days = db.execute("SELECT day FROM school_day GROUP BY day HAVING min(weekday) > 0 ORDER BY day").fetchall()
         count.expect("school_day agrees with the planned lessons, also on a holiday of one grade",
                      days and days == db.execute("SELECT day FROM planned_anew ORDER BY day").fetchall())
