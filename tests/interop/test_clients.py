@@ -30,10 +30,14 @@ from frontend import (AGAIN, FRESH, KEEP_DAYS, MAX_AGE_MS, PATIENCE_S, REQUEST_M
 from receipt import COMMAND, GROUP, check_receipt, draft_of, get_receipt, is_signed, leaf_data, root_of, sha256
 from zhurnal.v1 import journal_pb2
 import lesson, os, pathlib
-other = Frontend(["127.0.0.1:1", "127.0.0.1:2"], pathlib.Path(os.environ["ZHURNAL_TLS"]), pathlib.Path("other"), 77, {})
+class Own(Frontend):
+    add = closed = finish = status = stop = store = stream = lambda self: "own"
+lesson.Frontend = Own
+other = Own(["127.0.0.1:1", "127.0.0.1:2"], pathlib.Path(os.environ["ZHURNAL_TLS"]), pathlib.Path("other"), 77, {})
 other.seen = 7
 other.turn("a loop of its own", 0)
 assert (other.seen, other.cluster, other.addresses[0]) == (7, "", "127.0.0.1:2")
+assert other.stop() == other.store() == other.closed() == "own"
 assert lesson.Failure is Failure and lesson.main("show") == 0
 frontend.PATIENCE_S = 0
 assert lesson.main("show") == 1
@@ -41,7 +45,9 @@ assert lesson.main("show") == 1
 OLD_NODE = """
 import {Failure, Frontend, decode, encode} from './frontend.js';
 import {checkReceipt, getReceipt, leafData} from './receipt.js';
-const other = new Frontend(['127.0.0.1:1', '127.0.0.1:2'], process.env.ZHURNAL_TLS, 'other', '77', {});
+class Own extends Frontend { stop() { return 'own'; } store() { return 'own'; } }
+const other = new Own(['127.0.0.1:1', '127.0.0.1:2'], process.env.ZHURNAL_TLS, 'other', '77', {});
+if (other.stop() !== 'own' || other.store() !== 'own') process.exit(1);
 other.seen = 5;
 await other.turn('a loop of its own', 0);
 if (other.cluster !== '' || other.addresses[0] !== '127.0.0.1:2') process.exit(1);

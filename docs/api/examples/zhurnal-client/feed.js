@@ -40,14 +40,14 @@ export class Feed {
 
   /** The epoch of a bare index. Empty if the outbox does not know it. */
   lastEpoch() {
-    const [ran, index, epoch] = this.frontend.store.recall(this.name, /^\d{1,20}( \d+@\d{1,20})?$/).split(/[ @]/);
-    return this.frontend.feedEpoch || (index === String(this.index) ? epoch.replace(/^0$/, '') : ran);
+    const [ran, index, epoch] = this.frontend._store.recall(this.name, /^\d{1,20}( \d+@\d{1,20})?$/).split(/[ @]/);
+    return this.frontend._feedEpoch || (index === String(this.index) ? epoch.replace(/^0$/, '') : ran);
   }
 
   noteEpoch(before = '') {
     if (!this.isBare) return;
     save(this.frontend.file(this.name), `${this.epoch} ${before}`.trim());
-    this.frontend.feedEpoch = this.epoch;
+    this.frontend._feedEpoch = this.epoch;
   }
 
   /**
@@ -55,7 +55,7 @@ export class Feed {
    * @param {number} now @param {string} epoch
    */
   begin(now, epoch) {
-    const {store} = this.frontend;
+    const store = this.frontend._store;
     const isFromRead = this.index === store.seen;
     if (!this.index && this.isBare) [this.index, this.epoch] = [now, epoch];
     this.epoch ||= this.lastEpoch() || (store.isNew && isFromRead ? epoch : FIRST_EPOCH);
@@ -88,14 +88,14 @@ export class Feed {
         const [now, epoch] = await frontend.checkEpoch();
         isRestored = !this.held && this.begin(now, epoch);
         for await (const news of isRestored ? [] : this.messages()) {
-          frontend.store.saw(news.index, this.epoch);
+          frontend._store.saw(news.index, this.epoch);
           this.held = positionOf(news);
           yield news;
         }
       } catch (error) {
         const [changed] = details(error, 'EpochChanged');
         if (changed) [this.epoch, this.index] = [changed.epoch, Math.max(1, Math.min(this.index, changed.certainIndex))];
-        else why = frontend.excuse(error);
+        else why = frontend._excuse(error);
         isRestored = Boolean(changed);
       }
       if (isRestored) {
@@ -125,7 +125,7 @@ export class SchoolFeed extends Feed {
     for (;;) {
       let hasSpoken = false;
       try {
-        for await (const news of this.frontend.stream('WatchService/WatchSchool', request)) {
+        for await (const news of this.frontend._stream('WatchService/WatchSchool', request)) {
           if (news.epoch !== this.epoch) await this.listChanges([]); // It fails with EpochChanged.
           while (this.index < Number(news.index)) yield* this.piece(Number(news.index));
           [hasSpoken, this.tries] = [true, 0];

@@ -39,7 +39,10 @@ function fresh() {
   return headers;
 }
 
-/** Reads and writes for one person of one school. */
+/**
+ * Reads and writes for one person of one school.
+ * A new inner name begins with an underscore, so that it cannot clash with a name of a subclass.
+ */
 export class Frontend {
   /** @param {string[]} addresses @param {string} tls @param {string} outbox @param {string} school @param {Actor} actor */
   constructor(addresses, tls, outbox, school, actor) {
@@ -52,39 +55,39 @@ export class Frontend {
     this.client = this.connect();
     this.outbox = outbox;
     this.who = {school, actor};
-    this.store = new Outbox(outbox);
-    this.isClosed = false;
-    this.sending = Promise.resolve(); // It ends when the last call that sends has ended.
+    this._store = new Outbox(outbox);
+    this._isClosed = false;
+    this._sending = Promise.resolve(); // It ends when the last call that sends has ended.
     /** What has last stopped the sender. @type {unknown} */
-    this.stop = undefined;
-    this.feedEpoch = ''; // The epoch in which a feed from a bare index has last run in this object.
+    this._stop = undefined;
+    this._feedEpoch = ''; // The epoch in which a feed from a bare index has last run in this object.
   }
 
   get cluster() {
-    return this.store.cluster;
+    return this._store.cluster;
   }
 
   get epoch() {
-    return this.store.epoch;
+    return this._store.epoch;
   }
 
   get seen() {
-    return this.store.seen;
+    return this._store.seen;
   }
 
   /** A program may pass on the index of another one, to read its writes. */
   set seen(index) {
-    this.store.seen = index;
+    this._store.seen = index;
   }
 
   /** @param {string} name */
   file(name) {
-    return this.store.file(name);
+    return this._store.file(name);
   }
 
   /** The ids of the entries that have a file with this ending, the oldest first. @param {string} ending */
   entries(ending) {
-    return this.store.entries(ending);
+    return this._store.entries(ending);
   }
 
   /** A new client connects at once. An old one may have a dead connection, or pause for up to two minutes. */
@@ -93,14 +96,14 @@ export class Frontend {
   }
 
   close() {
-    this.isClosed = true;
-    this.store.close();
+    this._isClosed = true;
+    this._store.close();
     this.client.close();
   }
 
   /** Returns why a call has failed, if another node may do better. Otherwise it throws. @param {unknown} error */
-  excuse(error) {
-    if (this.isClosed) throw new Failure('this Frontend is closed. Make a new one');
+  _excuse(error) {
+    if (this._isClosed) throw new Failure('this Frontend is closed. Make a new one');
     const failure = failureOf(error);
     if (!AGAIN.includes(failure.code)) throw failure;
     return failure.code === 'CANCELLED' ? 'it is silent' : failure.message;
@@ -112,7 +115,7 @@ export class Frontend {
    */
   async turn(why, tries, client = this.client) {
     await sleep(Math.min(50 * 2 ** tries, 2000));
-    if (client !== this.client || this.isClosed) return;
+    if (client !== this.client || this._isClosed) return;
     if (tries < this.addresses.length) console.warn(`${this.addresses[0]}: ${why}. Trying the next node`);
     this.addresses = [...this.addresses.slice(1), this.addresses[0]];
     this.client = this.connect();
@@ -132,17 +135,17 @@ export class Frontend {
 
   /** @template T @param {() => Promise<T>} attempt */
   retry(attempt) {
-    return this.retryAt(() => attempt());
+    return this._retryAt(() => attempt());
   }
 
   /** @template T @param {(index: number, epoch: string) => Promise<T>} attempt It gets the node's index and epoch. */
-  async retryAt(attempt) {
+  async _retryAt(attempt) {
     for (let tries = 0, end = Date.now() + PATIENCE_MS; Date.now() < end; tries++) {
       const {client} = this;
       try {
         return await attempt(...await this.checkEpoch());
       } catch (error) {
-        await this.turn(this.excuse(error), tries, client);
+        await this.turn(this._excuse(error), tries, client);
       }
     }
     throw new Unavailable(`no node serves. Check them by zhurnalctl status. What waits in ${this.outbox} is sent next time`);
@@ -163,22 +166,22 @@ export class Frontend {
   /** @param {string} method @param {Message} fields */
   async read(method, fields = {}) {
     const attempt = async (/** @type {number} */ _, /** @type {string} */ epoch) => {
-      if (this.store.waits(this.store.lost)) return null;
+      if (this._store.waits(this._store.lost)) return null;
       const request = encode(`${method}Request`, {minIndex: this.seen, ...this.who, ...fields});
       const answer = decode(`${method}Response`, await this.call(`JournalService/${method}`, request));
-      this.store.saw(answer.index, epoch);
+      this._store.saw(answer.index, epoch);
       return answer;
     };
     let answer;
-    while (!(answer = await this.retryAt(attempt))) await this.sendLost();
+    while (!(answer = await this._retryAt(attempt))) await this._sendLost();
     return answer;
   }
 
   /** A read must show earlier writes, also after a restore. But a key that may not write must still read. */
-  sendLost() {
-    return this.sendThrough(this.store.lost).catch((error) => {
+  _sendLost() {
+    return this._sendThrough(this._store.lost).catch((error) => {
       if (!(error instanceof Failure) || error instanceof Unavailable) throw error;
-      this.store.lost = '';
+      this._store.lost = '';
       console.error(`the entries that a restore has lost still wait: ${error.message}`);
     });
   }
@@ -188,12 +191,12 @@ export class Frontend {
    * @param {Event[]} events @param {Buffer[]} files @param {Request<'Append'>['personal']} personal
    */
   async record(events, files = [], personal = []) {
-    const entry = this.store.add((entryId) => {
+    const entry = this._store.add((entryId) => {
       const request = encode('AppendRequest', {draft: {entryId, events, ...this.who}, personal});
       if (request.length > REQUEST_MAX) throw new Invalid('the entry has more than 1 MiB: split it');
       return request;
     }, files.map((data) => encode('PutFileRequest', {size: data.length, data, ...this.who})));
-    await this.sendThrough(entry).catch((error) => {
+    await this._sendThrough(entry).catch((error) => {
       if (!(error instanceof Failure)) throw error;
       // The calls that wait share one error, and each has an entry of its own.
       throw Object.assign(new (error instanceof Unavailable ? Unavailable : Failure)(error.message), error, {entry});
@@ -204,44 +207,44 @@ export class Frontend {
 
   /** The AppendResponse of an entry of the outbox. @param {string} entry @returns {Response<'Append'>} */
   answer(entry) {
-    return this.store.answer(entry);
+    return this._store.answer(entry);
   }
 
   /** The entries of the outbox that are set aside, the oldest first. */
   refused() {
-    return this.store.refused();
+    return this._store.refused();
   }
 
   /** Sends all entries that wait in the outbox, the oldest first. */
   async send() {
-    for (const entry of await this.retry(async () => this.store.waiting())) await this.sendThrough(entry);
+    for (const entry of await this.retry(async () => this._store.waiting())) await this._sendThrough(entry);
   }
 
   /** Sends the queue up to this entry. One call sends at a time, and those behind it share its failure. @param {string} entry */
-  sendThrough(entry) {
-    const {stop} = this;
-    const sent = this.sending.then(async () => {
-      while (this.store.waits(entry)) {
-        if (this.stop !== stop) throw this.stop;
-        await this.retryAt((_, epoch) => this.deliver(this.store.first() || entry, epoch));
+  _sendThrough(entry) {
+    const stop = this._stop;
+    const sent = this._sending.then(async () => {
+      while (this._store.waits(entry)) {
+        if (this._stop !== stop) throw this._stop;
+        await this._retryAt((_, epoch) => this._deliver(this._store.first() || entry, epoch));
       }
     });
-    this.sending = sent.catch((error) => {
-      this.stop = error;
+    this._sending = sent.catch((error) => {
+      this._stop = error;
     });
     return sent;
   }
 
   /** @param {string} entry @param {string} epoch */
-  async deliver(entry, epoch) {
-    for (const file of this.store.uploads(entry)) await this.upload(entry, fs.readFileSync(file));
+  async _deliver(entry, epoch) {
+    for (const file of this._store.uploads(entry)) await this.upload(entry, fs.readFileSync(file));
     const request = fs.readFileSync(this.file(`${entry}.request`));
     try {
-      this.store.keepAnswer(entry, await this.call('JournalService/Append', request), epoch);
+      this._store.keepAnswer(entry, await this.call('JournalService/Append', request), epoch);
     } catch (error) {
       const failure = failureOf(error);
-      if (!await this.isAboutEntry(failure, request)) throw error;
-      this.store.setAside(entry, failure);
+      if (!await this._isAboutEntry(failure, request)) throw error;
+      this._store.setAside(entry, failure);
       console.error(`entry ${entry} is refused: ${failure.message}`);
     }
   }
@@ -260,24 +263,24 @@ export class Frontend {
    * False for an error of Append that is about the key or the cluster, or leaves the outcome unknown.
    * @param {Failure} failure @param {Buffer} request
    */
-  async isAboutEntry({code, rule, message}, request) {
+  async _isAboutEntry({code, rule, message}, request) {
     if (rule === OUTSIDE_SCHOOLS) return decode('AppendRequest', request).draft.school !== String(this.who.school);
     if (rule) return rule !== OPERATOR_IN_SCHOOL && rule !== MAY_NOT_WRITE;
-    if (code === 'PERMISSION_DENIED') return this.mayAppend();
+    if (code === 'PERMISSION_DENIED') return this._mayAppend();
     // A full disk has this code too, so only the sentence tells of a request that is too large.
     const isTooLarge = code === 'RESOURCE_EXHAUSTED' && message.includes('in several entries');
     return isTooLarge || code === 'INVALID_ARGUMENT';
   }
 
   /** A node looks at the key before it finds that a request is empty. */
-  mayAppend() {
+  _mayAppend() {
     return this.call('JournalService/Append', Buffer.of()).then(() => true, (error) => {
       if (AGAIN.includes(failureOf(error).code)) throw error;
       return error.code === grpc.status.INVALID_ARGUMENT;
     });
   }
 
-  async status(epoch = '0') {
+  async _status(epoch = '0') {
     return decode('StatusResponse', await this.call('ClusterService/Status', encode('StatusRequest', {epoch})));
   }
 
@@ -288,9 +291,9 @@ export class Frontend {
   async checkEpoch() {
     const old = this.epoch;
     // Without an epoch, because EpochChanged does not name the cluster.
-    const {cluster, epoch, groups: [group]} = await this.status();
-    this.store.checkCluster(cluster.toString('hex'));
-    if (epoch !== old) this.store.changeEpoch(old, epoch, old === '0' ? 0 : await this.certainIndex(old));
+    const {cluster, epoch, groups: [group]} = await this._status();
+    this._store.checkCluster(cluster.toString('hex'));
+    if (epoch !== old) this._store.changeEpoch(old, epoch, old === '0' ? 0 : await this._certainIndex(old));
     return [Math.max(group.committedIndex, group.appliedIndex, this.seen), epoch];
   }
 
@@ -298,9 +301,9 @@ export class Frontend {
    * How far the log is as it was in that epoch. It is 0 if the node does not say, and then all is sent again.
    * @param {string} epoch
    */
-  async certainIndex(epoch) {
+  async _certainIndex(epoch) {
     try {
-      await this.status(epoch);
+      await this._status(epoch);
       const watch = this.watch(0, epoch); // Nodes of release 0.4.0 compare the epoch only here.
       await watch.next();
       await watch.return();
@@ -315,7 +318,7 @@ export class Frontend {
    * The messages of the present node, until it is cut off. If it falls silent, this fails with CANCELLED.
    * @param {string} method @param {Buffer} request @returns {AsyncGenerator<any, void>}
    */
-  async* stream(method, request) {
+  async* _stream(method, request) {
     const stream = this.client.makeServerStreamRequest(`/zhurnal.v1.${method}`, raw, raw, request, fresh());
     let alarm = setTimeout(() => stream.cancel(), SILENCE_MS);
     try {
@@ -335,13 +338,13 @@ export class Frontend {
   /** @param {number} afterIndex @param {string} epoch */
   watch(afterIndex, epoch) {
     const request = encode('WatchChangesRequest', {afterIndex, epoch, withProgress: true, ...this.who});
-    return this.stream('JournalService/WatchChanges', request);
+    return this._stream('JournalService/WatchChanges', request);
   }
 
   /** The present position. Later reads show all that lies before it. */
   position() {
-    return this.retryAt(async (index, epoch) => {
-      this.store.saw(index, epoch);
+    return this._retryAt(async (index, epoch) => {
+      this._store.saw(index, epoch);
       return `${index}@${epoch}`;
     });
   }

@@ -36,7 +36,9 @@ logger = logging.getLogger(__name__)
 
 
 class Frontend:
-    """Reads and writes for one person of one school. Any thread may call it."""
+    """Reads and writes for one person of one school. Any thread may call it.
+
+    A new inner name begins with an underscore, so that it cannot clash with a name of a subclass."""
 
     def __init__(self, addresses: list[str], tls: pathlib.Path, outbox: pathlib.Path, school: int,
                  actor: Actor | None) -> None:
@@ -47,40 +49,40 @@ class Frontend:
         self.channel = self.connect()
         self.outbox = pathlib.Path(outbox)
         self.who: dict[str, Any] = {"school": school, "actor": actor}
-        self.closed, self.turning, self.sending = threading.Event(), threading.Lock(), threading.Lock()
-        self.store = Outbox(self.outbox, KEEP_DAYS, self.closed)
-        self.stop: Failure | None = None  # What has last stopped the sender.
-        self.feed_epoch = 0  # The epoch in which a feed from a bare index has last run in this object.
+        self._closed, self._turning, self._sending = threading.Event(), threading.Lock(), threading.Lock()
+        self._store = Outbox(self.outbox, KEEP_DAYS, self._closed)
+        self._stop: Failure | None = None  # What has last stopped the sender.
+        self._feed_epoch = 0  # The epoch in which a feed from a bare index has last run in this object.
 
     @property
     def cluster(self) -> str:
-        return self.store.cluster
+        return self._store.cluster
 
     @property
     def epoch(self) -> int:
-        return self.store.epoch
+        return self._store.epoch
 
     @property
     def seen(self) -> int:
-        return self.store.seen
+        return self._store.seen
 
     @seen.setter
     def seen(self, index: int) -> None:
         """A program may pass on the index of another one, to read its writes."""
-        self.store.seen = index
+        self._store.seen = index
 
     def connect(self) -> Any:
         """A new channel connects at once. An old one may have a dead connection, or pause for up to two minutes."""
         return grpc.secure_channel(self.addresses[0], self.credentials, [("grpc.use_local_subchannel_pool", 1)])
 
     def close(self) -> None:
-        with self.turning:
-            self.closed.set()
+        with self._turning:
+            self._closed.set()
             self.channel.close()
 
-    def excuse(self, error: Any, channel: Any) -> str:
+    def _excuse(self, error: Any, channel: Any) -> str:
         """Returns why a call on this channel has failed, if another node may do better. Otherwise it raises."""
-        if self.closed.is_set():
+        if self._closed.is_set():
             raise Failure("this Frontend is closed. Make a new one") from error
         if not isinstance(error, grpc.RpcError):
             if channel is self.channel:
@@ -93,9 +95,9 @@ class Frontend:
     def turn(self, why: str, tries: int, channel: Any = None) -> None:
         """Leaves the node of this channel, or the present one, unless another thread has done so."""
         channel = channel or self.channel
-        self.closed.wait(min(0.05 * 2 ** min(tries, 10), 2))
-        with self.turning:
-            if channel is self.channel and not self.closed.is_set():
+        self._closed.wait(min(0.05 * 2 ** min(tries, 10), 2))
+        with self._turning:
+            if channel is self.channel and not self._closed.is_set():
                 if tries < len(self.addresses):
                     logger.warning("%s: %s. Trying the next node", self.addresses[0], why)
                 self.addresses = self.addresses[1:] + self.addresses[:1]
@@ -106,9 +108,9 @@ class Frontend:
         return bytes(self.channel.unary_unary(f"/zhurnal.v1.{method}")(request, timeout=10, metadata=FRESH))
 
     def retry(self, attempt: Callable[[], T]) -> T:
-        return self.retry_at(lambda _index, _epoch: attempt())
+        return self._retry_at(lambda _index, _epoch: attempt())
 
-    def retry_at(self, attempt: Callable[[int, int], T]) -> T:
+    def _retry_at(self, attempt: Callable[[int, int], T]) -> T:
         """The attempt gets the node's index and epoch."""
         tries, end = 0, time.monotonic() + PATIENCE_S
         while time.monotonic() < end:
@@ -116,7 +118,7 @@ class Frontend:
             try:
                 return attempt(*self.check_epoch())
             except (grpc.RpcError, ValueError) as error:  # A closed channel raises ValueError.
-                self.turn(self.excuse(error, channel), tries, channel)
+                self.turn(self._excuse(error, channel), tries, channel)
             tries += 1
         raise Unavailable(
             f"no node serves. Check them by zhurnalctl status. What waits in {self.outbox} is sent next time")
@@ -125,32 +127,32 @@ class Frontend:
     def read(self, method: str, **fields: Any) -> Any:
         """Calls a method of JournalService."""
         def attempt(_: int, epoch: int) -> Any:
-            if self.store.waits(self.store.lost):
+            if self._store.waits(self._store.lost):
                 return None
             request = encode(f"{method}Request", min_index=self.seen, **self.who, **fields)
             answer = kind(f"{method}Response").FromString(self.call(f"JournalService/{method}", request))
-            self.store.saw(answer.index, epoch)
+            self._store.saw(answer.index, epoch)
             return answer
-        while (answer := self.retry_at(attempt)) is None:
-            self.send_lost()
+        while (answer := self._retry_at(attempt)) is None:
+            self._send_lost()
         return answer
 
-    def send_lost(self) -> None:
+    def _send_lost(self) -> None:
         """A read must show earlier writes, also after a restore. But a key that may not write must still read."""
         try:
-            self.send_through(self.store.lost, self.stop)
+            self._send_through(self._store.lost, self._stop)
         except Unavailable:
             raise
         except Failure as failure:
-            self.store.lost = ""
+            self._store.lost = ""
             logger.error("the entries that a restore has lost still wait: %s", failure)
 
     def record(self, events: Sequence[Event], files: Sequence[bytes] = (), personal: Sequence[Personal] = ()) -> str:
         """Records one entry, and returns its id."""
-        stop = self.stop
-        return self.finish(self.add(events, files, personal), stop)
+        stop = self._stop
+        return self._finish(self._add(events, files, personal), stop)
 
-    def add(self, events: Sequence[Any], files: Sequence[bytes], personal: Sequence[Any]) -> str:
+    def _add(self, events: Sequence[Any], files: Sequence[bytes], personal: Sequence[Any]) -> str:
         def request_of(entry_id: bytes) -> bytes:
             draft = dict(entry_id=entry_id, events=events, **self.who)
             request = encode("AppendRequest", draft=draft, personal=personal)
@@ -158,11 +160,11 @@ class Frontend:
                 raise Invalid("the entry has more than 1 MiB: split it")
             return request
         uploads = [encode("PutFileRequest", size=len(data), data=data, **self.who) for data in files]
-        return self.store.add(request_of, uploads)
+        return self._store.add(request_of, uploads)
 
-    def finish(self, entry: str, stop: Failure | None) -> str:
+    def _finish(self, entry: str, stop: Failure | None) -> str:
         try:
-            self.send_through(entry, stop)
+            self._send_through(entry, stop)
         except Failure as failure:
             failure.entry = entry
             raise
@@ -171,39 +173,39 @@ class Frontend:
 
     def answer(self, entry: str) -> AppendResponse:
         """The AppendResponse of an entry of the outbox."""
-        return self.store.answer(entry)
+        return self._store.answer(entry)
 
     def refused(self) -> list[Refused]:
         """The entries of the outbox that are set aside, the oldest first."""
-        return self.store.refused()
+        return self._store.refused()
 
     def send(self) -> None:
         """Sends all entries that wait in the outbox, the oldest first."""
-        for entry in self.retry(self.store.waiting):
-            self.send_through(entry, self.stop)
+        for entry in self.retry(self._store.waiting):
+            self._send_through(entry, self._stop)
 
-    def send_through(self, entry: str, stop: Failure | None) -> None:
+    def _send_through(self, entry: str, stop: Failure | None) -> None:
         """Sends the queue up to this entry. One thread sends at a time, and those behind it share its failure."""
-        with self.sending:
-            while self.store.waits(entry):
-                if self.stop and self.stop is not stop:
-                    raise copy.copy(self.stop)
+        with self._sending:
+            while self._store.waits(entry):
+                if self._stop and self._stop is not stop:
+                    raise copy.copy(self._stop)
                 try:
-                    self.retry_at(lambda _, epoch: self.deliver(self.store.first() or entry, epoch))
+                    self._retry_at(lambda _, epoch: self._deliver(self._store.first() or entry, epoch))
                 except Failure as failure:
-                    self.stop = failure
+                    self._stop = failure
                     raise
 
-    def deliver(self, entry: str, epoch: int) -> None:
-        for file in self.store.uploads(entry):
+    def _deliver(self, entry: str, epoch: int) -> None:
+        for file in self._store.uploads(entry):
             self.upload(entry, file.read_bytes())
-        request = self.store.file(entry, "request").read_bytes()
+        request = self._store.file(entry, "request").read_bytes()
         try:
-            self.store.keep_answer(entry, self.call("JournalService/Append", request), epoch)
+            self._store.keep_answer(entry, self.call("JournalService/Append", request), epoch)
         except grpc.RpcError as error:
-            if not self.is_about_entry(error, request):
+            if not self._is_about_entry(error, request):
                 raise
-            self.store.set_aside(entry, failure_of(error))
+            self._store.set_aside(entry, failure_of(error))
             logger.error("entry %s is refused: %s", entry, sentence(error))
 
     def upload(self, entry: str, request: bytes) -> None:
@@ -215,7 +217,7 @@ class Frontend:
                 raise
             logger.warning("entry %s goes without its file: %s", entry, sentence(error))  # Marks must not wait.
 
-    def is_about_entry(self, error: Any, request: bytes) -> bool:
+    def _is_about_entry(self, error: Any, request: bytes) -> bool:
         """False for an error of Append that is about the key or the cluster, or leaves the outcome unknown."""
         failure = failure_of(error)
         if failure.rule == OUTSIDE_SCHOOLS:
@@ -223,12 +225,12 @@ class Frontend:
         if failure.rule:
             return failure.rule not in (OPERATOR_IN_SCHOOL, MAY_NOT_WRITE)
         if failure.code == "PERMISSION_DENIED":
-            return self.may_append()
+            return self._may_append()
         # A full disk has this code too, so only the sentence tells of a request that is too large.
         is_too_large = failure.code == "RESOURCE_EXHAUSTED" and "in several entries" in str(failure)
         return is_too_large or failure.code == "INVALID_ARGUMENT"
 
-    def may_append(self) -> bool:
+    def _may_append(self) -> bool:
         """A node looks at the key before it finds that a request is empty."""
         try:
             self.call("JournalService/Append", b"")
@@ -238,23 +240,23 @@ class Frontend:
             return bool(error.code().name == "INVALID_ARGUMENT")
         return True
 
-    def status(self, epoch: int = 0) -> Any:
+    def _status(self, epoch: int = 0) -> Any:
         answer = self.call("ClusterService/Status", encode("StatusRequest", epoch=epoch))
         return kind("StatusResponse").FromString(answer)
 
     def check_epoch(self) -> tuple[int, int]:
         """Returns the node's index and epoch. After a restore, the entries that it may have lost wait again."""
         old = self.epoch
-        status = self.status()  # Without an epoch, because EpochChanged does not name the cluster.
-        self.store.check_cluster(status.cluster.hex())
+        status = self._status()  # Without an epoch, because EpochChanged does not name the cluster.
+        self._store.check_cluster(status.cluster.hex())
         if status.epoch != old:
-            self.store.change_epoch(old, status.epoch, self.certain_index(old) if old else 0)
+            self._store.change_epoch(old, status.epoch, self._certain_index(old) if old else 0)
         return max(status.groups[0].committed_index, status.groups[0].applied_index, self.seen), status.epoch
 
-    def certain_index(self, epoch: int) -> int:
+    def _certain_index(self, epoch: int) -> int:
         """How far the log is as it was in that epoch. It is 0 if the node does not say, and then all is sent again."""
         try:
-            self.status(epoch)
+            self._status(epoch)
             next(self.watch(0, epoch), None)  # Nodes of release 0.4.0 compare the epoch only here.
         except grpc.RpcError as error:
             if error.code().name in AGAIN:
@@ -262,7 +264,7 @@ class Frontend:
             return next((changed.certain_index for changed in details(error, "EpochChanged")), 0)
         return 0
 
-    def stream(self, method: str, request: bytes, hold: Callable[[Any], None]) -> Iterator[Any]:
+    def _stream(self, method: str, request: bytes, hold: Callable[[Any], None]) -> Iterator[Any]:
         """The messages of the present node, until it is cut off. If it falls silent, this fails with CANCELLED."""
         stream = self.channel.unary_stream(f"/zhurnal.v1.{method}")(request, metadata=FRESH)
         try:
@@ -282,14 +284,14 @@ class Frontend:
 
     def watch(self, index: int, epoch: int, hold: Callable[[Any], None] = lambda _: None) -> Iterator[Any]:
         request = encode("WatchChangesRequest", after_index=index, epoch=epoch, with_progress=True, **self.who)
-        return self.stream("JournalService/WatchChanges", request, hold)
+        return self._stream("JournalService/WatchChanges", request, hold)
 
     def position(self) -> str:
         """The present position. Later reads show all that lies before it."""
         def attempt(index: int, epoch: int) -> str:
-            self.store.saw(index, epoch)
+            self._store.saw(index, epoch)
             return f"{index}@{epoch}"
-        return self.retry_at(attempt)
+        return self._retry_at(attempt)
 
     def follow(self, index: str | int) -> Iterator[WatchChangesResponse | None]:
         """Yields each change after this position or bare index, for ever. None tells of a restore: read all anew."""

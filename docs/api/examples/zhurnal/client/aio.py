@@ -46,9 +46,9 @@ class AsyncFrontend:
 
     async def record(self, events: Sequence[Event], files: Sequence[bytes] = (),
                      personal: Sequence[Personal] = ()) -> str:
-        stop = self.frontend.stop
-        entry = await asyncio.wrap_future(self.saver.submit(self.frontend.add, events, files, personal))
-        return await asyncio.wrap_future(self.sender.submit(self.frontend.finish, entry, stop))
+        stop = self.frontend._stop
+        entry = await asyncio.wrap_future(self.saver.submit(self.frontend._add, events, files, personal))
+        return await asyncio.wrap_future(self.sender.submit(self.frontend._finish, entry, stop))
 
     async def send(self) -> None:
         await asyncio.wrap_future(self.sender.submit(self.frontend.send))

@@ -64,20 +64,20 @@ class Feed:
 
     def last_epoch(self) -> int:
         """The epoch of a bare index. 0 if the outbox does not know it."""
-        if self.frontend.feed_epoch:
-            return self.frontend.feed_epoch
-        ran, _, before = self.frontend.store.recall(self.name, "[0-9]{1,20}( [0-9]+@[0-9]{1,20})?").partition(" ")
+        if self.frontend._feed_epoch:
+            return self.frontend._feed_epoch
+        ran, _, before = self.frontend._store.recall(self.name, "[0-9]{1,20}( [0-9]+@[0-9]{1,20})?").partition(" ")
         index, _, epoch = before.partition("@")
         return int(epoch if index == str(self.index) else ran or 0)
 
     def note_epoch(self, before: str = "") -> None:
         if self.is_bare:
             save(self.frontend.outbox / self.name, f"{self.epoch} {before}".strip().encode())
-            self.frontend.feed_epoch = self.epoch
+            self.frontend._feed_epoch = self.epoch
 
     def begin(self, now: int, epoch: int) -> bool:
         """Finds the epoch of a bare index. Returns True if a restore may lie between, which no node can tell."""
-        store = self.frontend.store
+        store = self.frontend._store
         is_from_read = self.index == store.seen
         if not self.index and self.is_bare:
             self.index, self.epoch = now, epoch
@@ -108,7 +108,7 @@ class Feed:
                 now, epoch = frontend.check_epoch()
                 is_restored = not self.held and self.begin(now, epoch)
                 for news in () if is_restored else self.messages():
-                    frontend.store.saw(news.index, self.epoch)
+                    frontend._store.saw(news.index, self.epoch)
                     self.held = position_of(news)
                     yield news
             except (grpc.RpcError, ValueError) as error:
@@ -116,7 +116,7 @@ class Feed:
                     self.epoch, self.index = changed[0].epoch, max(1, min(self.index, changed[0].certain_index))
                     is_restored = True
                 else:
-                    why = frontend.excuse(error, channel)
+                    why = frontend._excuse(error, channel)
             if is_restored:
                 frontend.send()
                 self.note_epoch(self.held)
@@ -141,7 +141,7 @@ class SchoolFeed(Feed):
         while True:
             has_spoken = False
             try:
-                for news in self.frontend.stream("WatchService/WatchSchool", request, self.hold):
+                for news in self.frontend._stream("WatchService/WatchSchool", request, self.hold):
                     if news.epoch != self.epoch:
                         self.list_changes([])  # It fails with EpochChanged.
                     while self.index < news.index:
