@@ -45,8 +45,9 @@ const tests = [
 		async () => {
 			await search('stolen');
 			await p.locator('.md-search-result a[href*="operating/security.html"]').first().waitFor();
-			await search('дневник');
-			await p.locator('.md-search-result a[href*="docs/ru/"]').first().waitFor();
+			await search('ребенка'); // The manual writes it with ё.
+			await p.locator('.md-search-result a[href*="docs/ru/"]').first().click();
+			await p.locator('article[lang=ru]').waitFor();
 			assert.deepEqual(foreign, []);
 		}
 	]
