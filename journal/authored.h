@@ -18,8 +18,8 @@ struct authored_entry {
     uint64_t session; /* 0: the entry has no session. */
 };
 
-/* Adds the entry to its author's list, and writes at once. The entry must be accepted, at level 11
- * or above. Entries of pupils and guardians are skipped. */
+/* Adds the entry to its author's list, and writes at once. The entry must be accepted, at feature
+ * level 11 or above. Entries of pupils and guardians are skipped. */
 void authored_note(struct facts *facts, const struct entry *entry, uint64_t index);
 
 /* Calls each() for the person's entries since this time, oldest first, until it returns false. */

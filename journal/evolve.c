@@ -244,8 +244,8 @@ static void retire_roll_call(struct evolution *e, uint64_t lesson, size_t k)
 }
 
 /* Retires all facts in force of the event. Among equal facts facts_retire() takes the last, so the
- * loop runs backwards. Until level 8 it ran forwards, and left half of the equal marks that a pupil
- * brought. */
+ * loop runs backwards. Until feature level 8 it ran forwards, and left half of the equal marks that
+ * a pupil brought. */
 static void retire_event(struct evolution *e, const Zhurnal__V1__EventRef *ref, size_t k)
 {
     struct target target = find_target(e, ref);
@@ -350,7 +350,7 @@ static void add_fact(void *arg, const struct fact *fact)
         keep_dropped_ids(e, &correction);
         fact = &correction;
     }
-    /* At level 1 the later of two conflicting facts wins. From level 2 on it is refused. */
+    /* At feature level 1 the later of two conflicting facts wins. From level 2 on it is refused. */
     if (e->level == 1) {
         retire_clashing(e, fact);
     }
@@ -405,7 +405,7 @@ static void lead_to_whole(struct fact *fact, const struct fact *old)
     }
 }
 
-/* Applies an EntryCorrected at level 1: copies the old fact, and gives it the new value. */
+/* Applies an EntryCorrected at feature level 1: copies the old fact, and gives it the new value. */
 static void correct(struct evolution *e, size_t k, const struct event_verdict *verdict)
 {
     const Zhurnal__V1__EntryCorrected *corrected = e->event->entry_corrected;
@@ -505,7 +505,7 @@ static derive_cb adder_of(const struct evolution *e, size_t k)
     }
 }
 
-/* From level 9 on, a pupil who changes class also leaves the groups of his former class. */
+/* From feature level 9 on, a pupil who changes class also leaves the groups of his former class. */
 static void leave_groups(
     struct evolution *e, const struct fact *head, const Zhurnal__V1__PupilMoved *moved)
 {

@@ -47,8 +47,8 @@ struct evolve_at {
 void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_at *at,
     const struct entry *entry, struct arena *arena);
 
-/* Returns the first fact of the event that ref names, even if it is no longer in force. At level 1:
- * the fact that replaces it now. NULL: there is none. */
+/* Returns the first fact of the event that ref names, even if it is no longer in force. At feature
+ * level 1: the fact that replaces it now. NULL: there is none. */
 const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRef *ref);
 
 /* Applies the accepted event number k, from 1. Pass the event as it was validated

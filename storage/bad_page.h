@@ -6,7 +6,7 @@
  * says which file cannot be read. A node prepares its next start:
  *  - it deletes views, which are then rebuilt;
  *  - beside a log it makes the file BAD_PAGE_FILE. The next start reads the whole file to see if it
- *    can be used. It gives the log up at the second such end (node/common/store.c).
+ *    can be used. After a second such crash the log counts as corrupt (node/common/store.c).
  *
  * Other damage makes LMDB crash, by SIGSEGV, SIGABRT or SIGFPE. So a node that crashes inside a
  * write transaction or a scan ends in the same way. Any other crash, and a signal that another

@@ -61,7 +61,7 @@ struct page_node {
 /* Gets a node of the page. Returns false if the node does not fit into the page. */
 bool page_node(const struct page *page, size_t index, struct page_node *node);
 
-/* Returns how many pages a large value takes, given its first page's header. 0: it is none. */
+/* Returns how many pages a large value takes, or 0 if this page does not begin a large value. */
 uint64_t page_run(const uint8_t head[PAGES_HEAD], uint64_t number);
 
 /* Asks the kernel to read the leaves with the keys from `from` up to `to`, and does not wait for

@@ -48,7 +48,7 @@ static const char *column_of(const struct member *m)
         m->cell->heading);
 }
 
-/* Whether the span lasts to the year's end. A recorded move into the next year may end it then. */
+/* Whether the span lasts to the year's end. A move into the next year ends it on that last day. */
 static bool lasts(struct held_span span, const struct list_year *year)
 {
     return span.to == 0 || span.to >= year->last_day;

@@ -69,8 +69,8 @@ bool header_find(struct header *header, const struct sheet *sheet, const struct 
 void header_find_in_part(
     struct header *header, const struct sheet *part, const struct table_kind *kind);
 /* Finds the further headers of the sheet, and the kinds of all rows. Call it after header_find(),
- * which for a grid must have succeeded. `choices` may be NULL. Returns false if the arena is used
- * up. */
+ * which must have succeeded if the columns are values such as dates (a grid). `choices` may be
+ * NULL. Returns false if the arena is used up. */
 bool header_find_rows(struct header *first, const struct table_kind *kind,
     const struct table_choices *choices, struct notes *notes);
 

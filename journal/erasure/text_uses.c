@@ -216,7 +216,7 @@ static void find_persons(struct search *s)
     }
 }
 
-/* Returns one more person whom the texts are about, for blocks from level 12 on; or 0. */
+/* Returns one more person whom the texts are about, for blocks from feature level 12 on; or 0. */
 static uint64_t find_other_person(const struct search *s, const ProtobufCMessage *holder)
 {
     if (s->texts == TEXTS_OF_RECIPIENTS) {

@@ -29,8 +29,8 @@ struct text_use {
         const uint64_t *at;
         size_t count;
     } persons[2];
-    /* Another person whom the text is about, or 0. Only a TextsBlocked of level 12 or later uses
-     * this: an older one must cover what it always did, as its erasure is done and printed. */
+    /* Another person whom the text is about, or 0. Only a TextsBlocked of feature level 12 or later
+     * uses this: an older one must cover what it always did, as its erasure is done and printed. */
     uint64_t since_level_12;
 };
 

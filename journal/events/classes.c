@@ -412,8 +412,8 @@ static bool has_only_plans(struct validation *j, uint64_t page)
     return true;
 }
 
-/* Only its teacher can void a plan. So from level 11 on, a plan does not prevent voiding the page
- * of a class or group. */
+/* Only its teacher can void a plan. So from feature level 11 on, a plan does not prevent voiding
+ * the page of a class or group. */
 static bool is_page_referred_to(struct validation *j, const struct fact *fact)
 {
     const uint64_t page = fact->page.page;

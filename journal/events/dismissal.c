@@ -44,7 +44,7 @@ static bool check_order(struct validation *j, const Zhurnal__V1__StaffDismissed 
     return true;
 }
 
-/* Below level 13 an assignment that was voided counts too. */
+/* Below feature level 13 an assignment that was voided counts too. */
 static bool check_staff(struct validation *j, uint64_t person)
 {
     FOR_EACH_FACT_WITH_HISTORY (assignment, facts_with_history(j->facts, ROW_PERSON, person, 0)) {

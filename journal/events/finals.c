@@ -93,8 +93,8 @@ static void warn(
     }
 }
 
-/* Returns the day on which the pupil must belong to the page. From level 11 on that may be the
- * year's last day, so that a graduate who leaves before the exams end still gets his marks. */
+/* Returns the day on which the pupil must belong to the page. From feature level 11 on that may be
+ * the year's last day, so that a graduate who leaves before the exams end still gets his marks. */
 static uint32_t day_on_page(struct validation *j, uint64_t pupil, const struct lesson_place *place)
 {
     if (j->level < LEVEL_OF_SECOND_YEAR ||

@@ -308,8 +308,8 @@ static bool fails(struct validation *j, uint64_t pupil, const struct fact *opene
     return false;
 }
 
-/* From level 11 on, a deputy may unlock a closed year too, but only for the retake of an academic
- * debt. A pupil keeps the marks of an enrolment that was voided. */
+/* From feature level 11 on, a deputy may unlock a closed year too, but only for the retake of an
+ * academic debt. A pupil keeps the marks of an enrolment that was voided. */
 static bool is_for_retake(struct validation *j, uint64_t page, const struct fact *period)
 {
     const struct fact *opened = j->level >= LEVEL_OF_SECOND_YEAR && marks_period_has_debts(period)

@@ -16,7 +16,7 @@ enum { MARKS_MAX = 2 };
 /* ---- works ---- */
 
 /* Whether the writer's right to mark a lesson's works ends with the school's usual time limit. From
- * level 8 on it does for a substitute or a former teacher of the page. */
+ * feature level 8 on it does for a substitute or a former teacher of the page. */
 static bool ends_with_checking(const struct validation *j, const struct lesson_place *place)
 {
     return place->until_limit && j->level >= LEVEL_OF_LEAVERS;
@@ -61,7 +61,7 @@ static void derive_work_set(struct derivation *d)
     d->fact.work.work_kind = derive_byte((uint32_t)e->work_kind);
     d->fact.work.weight = derive_byte(e->weight);
     d->fact.work.marks = derive_byte(e->marks);
-    /* Level 1 accepts a second WorkSet with the same id. It may change the weight too. */
+    /* Feature level 1 accepts a second WorkSet with the same id. It may change the weight too. */
     d->fact.work.reweighed = d->event->replaces != NULL || derive_work(d->facts, e->work) != NULL;
     derive_add(d);
 }

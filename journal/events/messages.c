@@ -67,8 +67,8 @@ static bool may_write_about(struct validation *j, uint64_t pupil)
             people_teaches_pupil(j->facts, actor(j), pupil, j->today));
 }
 
-/* A guardian with restricted rights passes this check. From level 13 on, check_conversations()
- * refuses the message to him. */
+/* A guardian with restricted rights passes this check. From feature level 13 on,
+ * check_conversations() refuses the message to him. */
 static bool may_write_to_guardian(struct validation *j, uint64_t guardian)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PERSON, guardian, KIND(GUARDIAN_LINKED)) {
@@ -447,8 +447,8 @@ static void add_families(struct derivation *d, const Zhurnal__V1__MessageSent *e
 }
 
 /* A message has a fact for its author, and one for each recipient. An answer goes to the author of
- * the message that it answers. Level 1 accepted an answer to any event, and such an answer does not
- * count as a work message. */
+ * the message that it answers. Feature level 1 accepted an answer to any event, and such an answer
+ * does not count as a work message. */
 static void derive_message_sent(struct derivation *d)
 {
     const Zhurnal__V1__MessageSent *e = d->event->message_sent;

@@ -10,7 +10,7 @@
 
 /* ---- pupils in classes ---- */
 
-/* From level 9 on, a pupil may leave before the day of a move that is already recorded. For
+/* From feature level 9 on, a pupil may leave before the day of a move that is already recorded. For
  * example, he leaves in August, before his move to the class of the new school year. */
 static bool may_forestall(const struct validation *j, const struct fact *move)
 {
@@ -113,8 +113,8 @@ static bool check_in_class(struct validation *j, uint64_t pupil, uint64_t class_
         validator_refuse_about(j, RULE_NOT_IN_CLASS, pupil);
 }
 
-/* At levels 9 to 11, a PupilLeft that is dated before the pupil's last move may name his current
- * class. Cards and reports then say that he left a class which he never attended. */
+/* At feature levels 9 to 11, a PupilLeft that is dated before the pupil's last move may name his
+ * current class. Cards and reports then say that he left a class which he never attended. */
 static bool has_moved_since(struct validation *j, const Zhurnal__V1__PupilLeft *left)
 {
     const struct fact *now = people_enrolment(j->facts, left->pupil, j->today);

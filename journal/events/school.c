@@ -78,7 +78,7 @@ static bool is_day_near(struct validation *j)
 }
 
 /* Limits the changes of time zone in one day, because computing a time limit reads all that are
- * near it. Changes that were voided at level 1 count too. */
+ * near it. Changes that were voided at feature level 1 count too. */
 static bool has_room_for_offset(struct validation *j, int64_t from_ms)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_SCHOOL, 0, 0);

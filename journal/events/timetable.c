@@ -68,8 +68,8 @@ static bool check_coming(struct validation *j, uint64_t page, uint32_t slot)
     return j->event->day >= j->today || validator_refuse(j, RULE_IN_PAST);
 }
 
-/* Checks that this slot of the day has no held, cancelled or moved lesson yet. From level 12 on
- * only the slot's last change counts, because a lesson may have been moved here since. */
+/* Checks that this slot of the day has no held, cancelled or moved lesson yet. From feature level
+ * 12 on only the slot's last change counts, because a lesson may have been moved here since. */
 static bool check_planned(struct validation *j, uint64_t page, uint32_t slot)
 {
     if (!check_coming(j, page, slot)) {

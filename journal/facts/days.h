@@ -37,7 +37,7 @@ const struct fact *days_find_year(struct facts *facts, uint64_t year);
 void days_of_year(struct facts *facts, uint64_t year, uint32_t *first_day, uint32_t *last_day);
 
 /* Whether a fact in the row of a day is a mark or an absence. They are stored there too if their
- * day differs from their lesson's, which only level 1 accepts. */
+ * day differs from their lesson's, which only feature level 1 accepts. */
 bool days_is_result(const struct fact *fact);
 
 /* Calls result() for all marks and absences of these days, even those no longer in force. Changes

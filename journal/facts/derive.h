@@ -47,8 +47,8 @@ const struct fact *derive_lesson(struct facts *facts, uint64_t lesson);
 /* The work's WorkSet in force; NULL: there is none. */
 const struct fact *derive_work(struct facts *facts, uint64_t work);
 
-/* In the next two functions, `held` is a result of derive_lesson(). Only level 1 accepts an event
- * of an unknown lesson, or with another day than its lesson. */
+/* In the next two functions, `held` is a result of derive_lesson(). Only feature level 1 accepts an
+ * event of an unknown lesson, or with another day than its lesson. */
 static inline uint64_t derive_page_of(const struct fact *held)
 {
     return held != NULL ? held->lesson.page : 0;

@@ -139,7 +139,7 @@ struct fact {
             bool whole_school, no_lessons;
             uint8_t as_weekday;
             bool remote;
-            /* From level 13 on, the day also affects shared groups and moved lessons. */
+            /* From feature level 13 on, the day also affects shared groups and moved lessons. */
             bool is_from_level_13;
         } calendar;
         /* ClassFormed, ClassShiftSet, ClassClosed. */
@@ -163,8 +163,8 @@ struct fact {
             uint64_t from, to; /* Classes or groups; 0: none. */
             /* Set in a PupilLeft from feature level 9 on: it cancels the pupil's later moves. */
             bool for_good;
-            /* Set in a GroupJoined of level 13 or later: his class's calendar counts from this
-             * day. */
+            /* Set in a GroupJoined of feature level 13 or later: his class's calendar counts from
+             * this day. */
             bool is_from_level_13;
         } move;
         struct {
@@ -210,7 +210,7 @@ struct fact {
         struct {
             uint64_t lesson, page;
             uint32_t plan_number;
-            uint32_t number; /* Its number as level 1 recorded it. 0: found by counting. */
+            uint32_t number; /* Its number as feature level 1 recorded it. 0: found by counting. */
         } lesson;
         /* LessonCancelled, LessonMoved, LessonRoomSet. */
         struct {
@@ -256,7 +256,7 @@ struct fact {
             uint32_t due_day; /* Only homework has a due day. */
             union {
                 struct {
-                    /* Only homework from before level 12 may announce a planned work. */
+                    /* Only homework from before feature level 12 may announce a planned work. */
                     bool is_before_level_12 : 1;
                     uint32_t whole_offset : 31;
                 };
@@ -294,7 +294,7 @@ struct fact {
         struct {
             uint64_t lesson, page, pupil, work; /* The lesson is the work's, where there is one. */
             uint8_t number, mark_kind, weight;
-            bool other_day; /* The day is not the lesson's. Only level 1 accepts that. */
+            bool other_day; /* The day is not the lesson's. Only feature level 1 accepts that. */
         } mark;
         /* FinalMarkSet, MarksBrought. */
         struct {
@@ -539,8 +539,8 @@ bool fact_is_class_move(const struct fact *fact);
 /* Whether a fact of ROW_FINALS holds a final mark, and not only lesson marks of another school. */
 bool fact_is_final_mark(const struct fact *fact);
 
-/* Returns the day after (step 1) or before (-1). At level 1 an event may name an invalid date. Then
- * the neighbouring number is returned, which is good enough as a limit. */
+/* Returns the day after (step 1) or before (-1). At feature level 1 an event may name an invalid
+ * date. Then the neighbouring number is returned, which is good enough as a limit. */
 uint32_t fact_day_beside(uint32_t day, int step);
 
 #endif

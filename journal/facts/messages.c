@@ -186,7 +186,7 @@ bool messages_each_row(const struct message_reader *reader, messages_row_cb each
         }
     }
     /* leads_class() checks that the assignment is in force. It gets voided ones too, because the
-     * rows that it reads for them count against an entry's memory limit at level 12. */
+     * rows that it reads for them count against an entry's memory limit at feature level 12. */
     FOR_EACH_FACT_WITH_HISTORY (
         assignment, facts_with_history(facts, ROW_PERSON, reader->person, 0)) {
         if (assignment->kind == KIND(CLASS_TEACHER_ASSIGNED) &&

@@ -21,7 +21,7 @@ struct journal_progress {
     uint64_t epoch, epoch_index;
 };
 
-/* Returns zeros and level 1 if the journal has applied nothing yet. */
+/* Returns zeros and feature level 1 if the journal has applied nothing yet. */
 struct journal_progress progress_get(struct txn *txn, struct checked_table table);
 void progress_put(
     struct txn *txn, struct checked_table table, const struct journal_progress *progress);

@@ -369,7 +369,7 @@ struct lesson_time bells_find(
     struct classes_on_day classes;
     find_classes_on(bells, opened, day, &classes);
     struct lesson_time time = {.slot = slot, .shift = shift_of(&classes)};
-    if (!civil_day_exists(day)) { /* Level 1 accepted lessons on invalid dates too. */
+    if (!civil_day_exists(day)) { /* Feature level 1 accepted lessons on invalid dates too. */
         return time;
     }
     const struct bells_event *found = schedule_on(bells, opened, &classes, day);

@@ -20,7 +20,7 @@ uint8_t excuses_reason(struct source *source, uint64_t pupil, uint32_t day)
 
 bool excuses_is_reported(struct source *source, uint64_t pupil, uint32_t day, uint64_t author)
 {
-    if (!civil_day_exists(day)) { /* Level 1 accepted lessons on invalid dates too. */
+    if (!civil_day_exists(day)) { /* Feature level 1 accepted lessons on invalid dates too. */
         return false;
     }
     struct facts_walk walk;

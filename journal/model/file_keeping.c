@@ -49,8 +49,8 @@ static int64_t days_after_end(struct source *source, const struct fact *gone, in
 
 /* ---- one event ---- */
 
-/* Homework uses the school year of its page, and a message uses the year of its day. Level 1
- * accepts homework outside any year. */
+/* Homework uses the school year of its page, and a message uses the year of its day. Feature level
+ * 1 accepts homework outside any year. */
 static int64_t after_year_ms(struct source *source, const struct fact *fact)
 {
     const bool is_message = fact->kind == KIND(MESSAGE_SENT);
@@ -155,7 +155,7 @@ static void note_checking(struct needing *n, struct fact_list row, const struct 
 static bool add_need(void *arg, struct fact_list row, const struct fact *fact)
 {
     struct needing *n = arg;
-    /* An expired file still counts for its events: an erasure must find it in a backup. */
+    /* An expired file still belongs to its events, because an erasure must find it in a backup. */
     const bool is_its = n->state->stored_index == 0 && fact->kind != KIND(HOMEWORK_SET)
         ? fact->index > n->state->head_index
         : named_files_has(&n->source->facts, n->state, row, fact);

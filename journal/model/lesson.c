@@ -116,8 +116,8 @@ bool reading_was_called(
     return was;
 }
 
-/* Whether a later school order has put the pupil on another page for that day. At level 1 he may
- * have been on none. */
+/* Whether a later school order has put the pupil on another page for that day. At feature level 1
+ * he may have been on none. */
 static bool has_moved(struct viewing *v, const struct fact *absent)
 {
     uint64_t pupil = absent->attendance.pupil;

@@ -47,8 +47,8 @@ static bool read_event(struct reading *r, uint64_t index, struct bytes places, u
     return ok;
 }
 
-/* Returns the event that this one replaces or voids, or NULL. An EntryCorrected of level 1 does not
- * count, because the event that it names may be an older version, or may stay in force. */
+/* Returns the event that this one replaces or voids, or NULL. An EntryCorrected of feature level 1
+ * does not count, because the event that it names may be an older version, or may stay in force. */
 static const Zhurnal__V1__EventRef *gone_by(
     const struct entry *entry, const Zhurnal__V1__Event *event)
 {

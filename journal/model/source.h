@@ -105,8 +105,8 @@ const struct fact *source_latest(
  * of entry/lesson_texts.h, or placeholders, are put into their string fields; only
  * HomeworkSet.text_part stays a part. */
 const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact);
-/* Like source_event(), for answers that show the event itself. An EntryCorrected of level 1 was not
- * validated, so it is returned as it was recorded. */
+/* Like source_event(), for answers that show the event itself. An EntryCorrected of feature level 1
+ * was not validated, so it is returned as it was recorded. */
 const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct fact *fact);
 /* Finds any event by its place in the log, and describes it as a fact. This is for events that
  * leave no fact. Returns false if there is no such event. */

@@ -20,7 +20,7 @@ void answer_persons_add_adults(
 
 /* Returns the pupil whose own page this is, or 0 for any other page. */
 uint64_t answer_persons_of_own_page(struct source *source, uint64_t page);
-/* Returns the person whose data the message is, according to this one fact of it, or 0. */
+/* Returns the addressee or author under whom this fact of a personal message is stored, or 0. */
 uint64_t answer_persons_of_letter(const struct fact *fact);
 /* Returns a fact of the event that an answer or a request refers to, or NULL if it has none. */
 const struct fact *answer_persons_find_event(

@@ -188,8 +188,8 @@ static bool carry_homework(
     return true;
 }
 
-/* Updates `left` for one earlier day. Below level 13 only a cancelled lesson passes its homework
- * on, because diaries that were printed then show that. */
+/* Updates `left` for one earlier day. Below feature level 13 only a cancelled lesson passes its
+ * homework on, because diaries that were printed then show that. */
 static bool note_day(struct hours *h, struct schedule *schedule, uint32_t day,
     const struct schedule_day *lessons, struct left *left)
 {

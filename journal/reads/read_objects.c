@@ -137,7 +137,7 @@ static void of_persons(
     if (is_staff || answer->n_persons == 0) {
         return;
     }
-    /* A short answer is not logged as the class: a family gets only its own children. */
+    /* A family gets only its own children, so a few persons are logged singly, not as a class. */
     const bool is_class = asked->class_id != 0 && answer->n_persons > FAMILY_MAX;
     const uint64_t asker = asker_of(source, request);
     object_list_add_id(objects, READ_OBJECT_CLASS, is_class ? asked->class_id : 0);

@@ -248,7 +248,7 @@ static bool add(void *arg, const struct fact *fact)
     own->session = fact->subscription.session;
     own->n_topics = set->n_topics;
     own->topics = set->topics;
-    /* Below level 11 the validator did not check these fields. */
+    /* Below feature level 11 the validator did not check these fields. */
     own->n_digest_topics = fact->subscription.digest_hour != 0 ? set->n_digest_topics : 0;
     own->digest_topics = set->digest_topics;
     own->digest_hour = fact->subscription.digest_hour;

@@ -38,7 +38,7 @@ struct fill {
     uint64_t school;
     bool with_texts;
     const struct sample *sample;
-    bool is_of_level_1; /* The current entry is of level 1, which accepts duplicates. */
+    bool is_of_level_1; /* The current entry is of feature level 1, which accepts duplicates. */
     uint64_t upto;      /* The last index that was read. */
     uint64_t derived;   /* The last index that the computed tables know. */
     /* True if rows of any event kind may have changed after `derived`, as after a void. */

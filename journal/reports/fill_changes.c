@@ -103,10 +103,10 @@ void fill_remove(struct fill *fill, uint64_t person, int64_t gone)
     }
 }
 
-/* ---- level 1, and EntryCorrected ---- */
+/* ---- feature level 1, and EntryCorrected ---- */
 
 /* Returns the table of the newest version of the event that `ref` names, and its row in *id. That
- * is what a reference means at level 1. NULL: it was voided, or there is no such row. */
+ * is what a reference means at feature level 1. NULL: it was voided, or there is no such row. */
 static struct schema_table *find_latest(
     struct fill *fill, const Zhurnal__V1__EventRef *ref, int64_t *id)
 {

@@ -86,7 +86,7 @@ enum event_flag {
     EVENT_HAS_NO_FLAGS = 1 << 13,
     /* Below level 12 the head and the deputies may only import the event from a former journal. */
     EVENT_WAS_NOT_OF_HEADS = 1 << 14,
-    /* Below level 12 only families may record the event, whatever else `by` has. */
+    /* Below feature level 12 only families may record the event, whatever else `by` has. */
     EVENT_WAS_OF_FAMILIES = 1 << 15,
     /* The event decides who signs in, or where a person's data is sent: a password, a session, a
      * card, an address. A limited certificate neither records it nor reads it. */
@@ -226,8 +226,8 @@ uint32_t event_table_by(const struct event_row *row, uint32_t level);
 
 /* Returns the event that gives this role, for a role that is not granted directly. Otherwise 0. */
 uint16_t event_table_giving(uint32_t role);
-/* Whether the event is a RoleGranted for a role that another event gives. From level 10 on that is
- * accepted, and changes nothing. */
+/* Whether the event is a RoleGranted for a role that another event gives. From feature level 10 on
+ * that is accepted, and changes nothing. */
 bool event_table_is_idle(const Zhurnal__V1__Event *event);
 
 /* Returns the name of the kind, such as "MarkSet". The string is static. */

@@ -16,7 +16,7 @@
 
 /* ---- the page, the lesson and the pupil ---- */
 
-/* Level 1 opened years without days, and pages without years: those have no bounds. */
+/* Feature level 1 opened years without days, and pages without years: those have no bounds. */
 bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day)
 {
     const struct fact *opened = days_find_year(j->facts, year);
@@ -121,8 +121,8 @@ static bool was_in_replaced(struct validation *j, uint64_t pupil)
     return false;
 }
 
-/* From level 8 on a correction may repeat what was recorded about a pupil who is no longer on the
- * page that day, because his leaving was recorded late. */
+/* From feature level 8 on a correction may repeat what was recorded about a pupil who is no longer
+ * on the page that day, because his leaving was recorded late. */
 bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_place *place)
 {
     const struct fact *enrolled = people_on_page(j->facts, place->page, pupil, place->day);

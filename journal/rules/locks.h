@@ -32,8 +32,8 @@ bool locks_is_day_signed(struct facts *facts, uint64_t page, uint32_t day);
 bool locks_is_unlocked(struct validation *j, uint64_t page, uint32_t day);
 /* Returns how the page is locked for the final marks of the period. */
 enum lock locks_of_period(struct validation *j, uint64_t page, uint64_t period);
-/* Checks a mark of a whole period, wherever it is recorded, or its correction or void. From level
- * 12 on, it refuses one that would change the pupil's result on a locked page. */
+/* Checks a mark of a whole period, wherever it is recorded, or its correction or void. From feature
+ * level 12 on, it refuses one that would change the pupil's result on a locked page. */
 bool locks_check_result(
     struct validation *j, uint64_t pupil, uint64_t subject, const struct fact *period);
 /* Whether the pupil's result is on a signed page. It ignores unlocks and the feature level. */

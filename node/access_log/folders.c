@@ -247,7 +247,7 @@ static void search_day(
     /* A day outside this page of results is searched only for lost reads: all pages show them. */
     asked.key_count = is_off_page(found, wanted.day) ? 1 : asked.key_count;
     for (size_t i = 0; i < 2 && places[i] != NULL; i++) {
-        found->lost = lost_before; /* The copy reports the same lost reads: count them once. */
+        found->lost = lost_before; /* Each copy reports the same unrecorded reads: count once. */
         search->is_damaged = day_file_size(places[i], wanted.day) < wanted.size;
         const int status = day_file_search(places[i], wanted.day, &asked, NULL);
         found->status = status == STATUS_NO_MEMORY ? status : found->status;

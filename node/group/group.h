@@ -78,8 +78,8 @@ struct group_options {
     struct signed_settings *settings;
     /* Borrowed. The group gives it the agreed time. NULL: the agreed time is trusted at once. */
     struct trusted_time *trusted;
-    /* True: validate entries only after their commit. An entry that crashes the node before that
-     * may not reach the log, and its client would resend it for ever, each time for a new index. */
+    /* True: validate entries only after their commit. Otherwise an entry that crashes the node
+     * might never reach the log, and its client would resend it for ever, at ever new indexes. */
     bool validates_late;
     bool is_read_only; /* The log is a read-only restore of an old state, and accepts no writes. */
 };
@@ -189,8 +189,8 @@ uint64_t group_catch_up(struct group *group);
 bool group_has_other_voter(const struct group *group);
 /* Sets whether somebody waits for news of each entry. A follower then delays them only briefly. */
 void group_set_watched(struct group *group, bool is_watched);
-/* Returns an index after which no entry of the school was applied since the start. It is usually
- * that of the school's newest entry, but may be higher: some schools share one slot. */
+/* Returns an index after which no entry of the school was applied in this process. It is usually
+ * that of its newest entry, but may be higher, because some schools share one place in a table. */
 uint64_t group_school_index(const struct group *group, uint64_t school);
 
 /* Call it when a reader waits for an entry that it knows to be committed. A follower that does not

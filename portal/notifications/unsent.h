@@ -21,7 +21,7 @@ struct unsent {
     uint64_t min_index;      /* The index of our last NoticeProgress, which a node may lack. */
     uint64_t epoch;          /* The epoch of all indexes that are kept in memory. 0: unknown. */
     int64_t school_ahead_ms; /* How far the school's clocks are ahead of the steady clock. */
-    int64_t uncertain_ms;    /* How much of school_ahead_ms may come from a wrong clock jump. */
+    int64_t uncertain_ms;    /* The part of school_ahead_ms due to a jump of the nodes' clocks. */
     bool knows_time;         /* An older node does not report the school's time. */
     int64_t digests_hour; /* The hour, by the school's clocks, in which no more digests are due. */
     uint64_t days_index;  /* The log index up to which changed school days are known as claimed. */

@@ -45,7 +45,7 @@ int tree_leaf_erase(struct bytes payload, bool (*keeps)(void *context, size_t pa
     struct buffer *out);
 
 /* Writes the bytes that the leaf hashes after its first byte, 0x00: group u32 ‖ index u64 ‖ 0x01 ‖
- * SHA-256(bare) ‖ verdict hash. A receipt has these bytes in its line `extra`. */
+ * SHA-256(payload as if erased) ‖ verdict hash. A receipt has these bytes in its line `extra`. */
 void tree_leaf_data(const struct tree_entry *entry, uint8_t data[TREE_LEAF_DATA_SIZE]);
 void tree_leaf_of(const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE]);
 

@@ -1,4 +1,4 @@
-/* zhurnalctl department: names the district's department of education, and shows its table. */
+/* zhurnalctl department: sets the department of education, and shows the totals of all schools. */
 #include "base/civil_day.h"
 #include "base/wall_clock.h"
 #include "cli/client/document_fetch.h"

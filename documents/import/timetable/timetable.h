@@ -8,8 +8,8 @@
 #include "documents/import/model/model.h"
 #include "documents/tables/lessons/timetable_list.h"
 
-/* Whether the files that were read are a timetable, by the answer "kind" or else by their
- * contents. */
+/* Whether the files that were read are a timetable, by the user's answer to the question
+ * "kind", or else by their contents. */
 bool timetable_fits(struct lists *l);
 /* Warns if a sheet that is read as people seems to be a teaching load. */
 void timetable_warn_of_load(struct lists *l, const struct sheet *sheet);
