@@ -25,6 +25,7 @@ ENGLISH_HEAD = """# What `status`, `check` and the alerts can say
 
 This page lets an administrator look up a line. Each line has a cause and an action. [Repair](repair.md) has the longer
 steps. Capitals such as `HOST` stand for what varies. Equal lines about several machines or schools are printed as one.
+Some lines are joined from parts, so search for the first or last few words of a line.
 After `zhurnalctl set language ru`, the lines are [in Russian](../guide/ru/findings.md).
 """
 RUSSIAN_HEAD = """# Сообщения `status`, `check` и писем о неполадках
