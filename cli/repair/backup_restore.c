@@ -331,7 +331,12 @@ static void restored_settings_advise(const struct restored_settings *restored, F
 {
     char id[2 * UUID_SIZE + 1];
     char fingerprint[FINGERPRINT_TEXT_SIZE];
-    if (restored->is_stranger && restored->is_new) {
+    const struct signed_setting *takeover =
+        restored->has_directory ? signed_settings_takeover(restored->district.settings) : NULL;
+    /* The backup's passwords are of the former portal.key, so the heads need new codes again. */
+    const bool needs_codes =
+        takeover != NULL && takeover->has_new_portal_key && !restored->has_signed;
+    if ((restored->is_stranger && restored->is_new) || needs_codes) {
         (void)fprintf(out,
             "The directory of --tls is a new CA. So on the machine with this data, run:\n"
             "    zhurnalctl join --new-authority %s\n",

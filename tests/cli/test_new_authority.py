@@ -202,6 +202,25 @@ def stolen(here, old, cluster, machines):
     count.expect("  where the new password holds", Browser(e.portal_port, "/s/77").sign_in("director", PASSWORD))
     for machine in b, d, e:
         machine.power_off()
+    return new, fingerprint
+
+
+def older_than_theft(here, second, third, fingerprint, machine):
+    """The only backup has passwords of the stolen portal.key, and the directory has the new one."""
+    machine.path.mkdir()
+    shutil.rmtree(third.path / "former")
+    count.says("a backup from before a new portal.key needs the steps of a new authority",
+               third("backup", "restore", here / "second.backup", "--node", "a2", "--address", "127.0.0.1:1", "--data",
+                     machine.path / "data", "--backup-key", second.path / "backup.key"),
+               0, f"join --new-authority {fingerprint}")
+    done = third("setup", machine.join("--new-authority", fingerprint), "--portal", "journal.example", "--lost",
+                 "127.0.0.1")
+    count.says("  and setup gives the heads their codes", done, 0, "School 77", "School 12")
+    code = re.search(rf"School 77, .*: login director, code ({CODE})", done.out)[1]
+    wait_for(lambda: not is_port_free(machine.portal_port))
+    count.expect("  which the portal accepts",
+                 wait_for(lambda: Browser(machine.portal_port, "/s/77").choose_password("director", code)))
+    machine.power_off()
 
 
 def burned(here, first, second, cluster, machine):
@@ -251,18 +270,19 @@ def burned(here, first, second, cluster, machine):
 
 
 def main(here, machines):
-    a, b, c, own, d, e, f = machines
+    a, b, c, own, d, e, f, g = machines
     for machine in a, b, c, own:
         machine.join()
     first = found(here, a, b, c, own)
     second, cluster = lost(here, first, a, b, c, own)
     own.power_off()
-    stolen(here, second, cluster, [a, b, c, d, e])
+    third, fingerprint = stolen(here, second, cluster, [a, b, c, d, e])
+    older_than_theft(here, second, third, fingerprint, g)
     burned(here, first, second, cluster, f)
 
 
 with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as directory:
-    everyone = [Machine(pathlib.Path(directory) / name, join=False) for name in ("a", "b", "c", "own", "d", "e", "f")]
+    everyone = [Machine(pathlib.Path(directory) / name, join=False) for name in "a b c own d e f g".split()]
     try:
         main(pathlib.Path(directory), everyone)
     finally:

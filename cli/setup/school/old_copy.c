@@ -89,7 +89,8 @@ int old_copy_check_school(struct district_directory *district, uint64_t school)
         say("%s is an old copy: its key matches no password of school %" PRIu64
             ". Take %s or portal.key from the newest copy, or from /etc/zhurnal/portal on a portal "
             "for all schools. If the key is lost, and its portals too, first end these by "
-            "zhurnalctl portal remove",
+            "zhurnalctl portal remove. If the journal was restored from before --new-portal-key, "
+            "run zhurnalctl join --new-authority on its machine, and then setup",
             district->context.tls, school, district_older_key(school, name));
         return EXIT_REFUSED;
     }

@@ -206,7 +206,8 @@ static void show_callers(const struct takeover *t)
     }
 }
 
-/* Whether the school existed under the former CA. A school added since must keep its passwords. */
+/* Whether the school may have existed under the former CA. A school added since must keep its
+ * passwords. Data that was restored with this CA's directory does not name the former CA. */
 static bool is_former_school(const struct takeover *t, uint64_t id)
 {
     for (size_t i = 0; t->former != NULL && i < signed_settings_count(t->former); i++) {
@@ -214,7 +215,7 @@ static bool is_former_school(const struct takeover *t, uint64_t id)
             return true;
         }
     }
-    return false;
+    return t->former == NULL;
 }
 
 int takeover_end(struct takeover *t)
