@@ -4,7 +4,7 @@
  * other work after each step.
  *
  * They change nothing in the cache and allocate nothing, so no verdict depends on them.
- * docs/benchmarks.md says what they save. The code is in row_cache.c.
+ * tests/bench/README.md says what they save. The code is in row_cache.c.
  *
  * Threads: that of the cache. */
 #ifndef JOURNAL_FACTS_ROW_PREFETCH_H
