@@ -206,11 +206,11 @@ def year(bench):
 PARTS = {"peak": peak.part.measure, "writes": pairs.writes, "postgresql": postgresql.writes,
          "failover": pairs.failover, "dead-machine": pairs.dead_machine,
          "catch-up": pairs.catch_up, "million": million,
-         "storm": storm, "year": year, "proofs": trees.proofs,
+         "storm": storm, "proofs": trees.proofs,
          "scrub": scrub.scrub,
          "daily-backup": daily_backup.measure, "power-cut": power_cut.power_cut, "slow-link": slow_link.measure,
          "first-report": first_report.measure}
 FORMER_NAMES = {"portal": "peak"}
 # These run only if they are named, and each writes a report of its own. The first may take half an hour and 30 GB.
 LONG_PARTS = {"ten-years": ten_years.ten_years, "trees": trees.cost, "record": record.cost,
-              "peak-release": peak.release.measure, "beside-reports": beside_reports.measure}
+              "peak-release": peak.release.measure, "beside-reports": beside_reports.measure, "year": year}
