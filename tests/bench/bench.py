@@ -3,7 +3,6 @@
     bench.py OUTPUT ROUNDS [PART...]
 
 Each part keeps its result in OUTPUT, so parts can be measured one at a time. The report has all that are there."""
-import datetime
 import functools
 import json
 import os
@@ -19,7 +18,7 @@ from clusters import Failure
 from parts import FORMER_NAMES, LONG_PARTS, PARTS, Bench
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-FULL_ROUNDS = 10
+FULL_ROUNDS = 4
 QUIET = 0.1  # The part of the processors that others may use.
 STOPPING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
@@ -69,7 +68,7 @@ def measure(output, rounds, name, quiet):
         result = (PARTS | LONG_PARTS)[name](Bench(home, rounds, say))
     finally:
         shutil.rmtree(home)
-    result |= {"date": datetime.date.today().isoformat(), "commit": commit(), "machine": machine(),
+    result |= {"commit": commit(), "machine": machine(),
                "full": result.get("full", rounds >= FULL_ROUNDS), "quiet": quiet,
                "rounds": rounds, "seconds": round(time.monotonic() - begun)}
     (output / f"{name}.json").write_text(json.dumps(result, ensure_ascii=False, indent=1), encoding="utf-8")

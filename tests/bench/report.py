@@ -56,22 +56,30 @@ def wrapped(line):
     return line if line.startswith("|") else textwrap.fill(line, 120)
 
 
-def section(name, result):
-    beside = f"beside {result['beside']}, " if "beside" in result else ""
-    command = f"make bench ONLY={name}" + (f" ROUNDS={result['rounds']}" if "rounds" in result else "")
-    source = (f"`{command}`: {result['date']}, commit {result['commit']}, {beside}{result['machine']}, in "
-              f"{result['seconds'] / 60:.1f} minutes" + ("" if result["quiet"] else
-                                                        ". **Other programs used this machine: trust ratios only**"))
+def origin(result):
+    return f"commit {result['commit']}, on {result['machine']}"
+
+
+def section(name, result, with_origin=True):
+    source = f"`make bench ONLY={name} ROUNDS={result['rounds']}` takes {result['seconds'] / 60:.1f} minutes"
+    source += f", with {result['beside']}." if "beside" in result else "."
+    if with_origin:
+        source += f" These figures are of {origin(result)}."
+    if not result["quiet"]:
+        source += " **Other programs used this machine: trust ratios only.**"
     return f"## {result['title']}\n\n" + "\n".join(map(wrapped, result["lines"])) + f"\n\n{wrapped(source)}\n"
 
 
 def write(output, names, docs):
-    """Writes report.md and its chart into `output`. If all parts were measured in full, on a quiet machine, also into
-    the documentation."""
+    """Writes report.md and its chart into `output`. If all parts were measured in full, with one commit on one quiet
+    machine, also into the documentation."""
     results = {name: json.loads((output / f"{name}.json").read_text(encoding="utf-8"))
                for name in names if (output / f"{name}.json").exists()}
-    complete = len(results) == len(names) and all(r["full"] and r["quiet"] for r in results.values())
-    text = "\n".join([HEAD, *(section(*item) for item in results.items())])
+    origins = {origin(result) for result in results.values()}
+    is_one = len(origins) == 1
+    complete = is_one and len(results) == len(names) and all(r["full"] and r["quiet"] for r in results.values())
+    head = HEAD + ("\n" + wrapped(f"The figures are of the release build of {origins.pop()}.") + "\n" if is_one else "")
+    text = "\n".join([head, *(section(*item, with_origin=not is_one) for item in results.items())])
     text += BY_HAND + (docs / "benchmarks.md").read_text(encoding="utf-8").split(BY_HAND)[1]
     bars = [(other, *row) for name, other in CHARTED.items() if name in results for row in results[name]["chart"]]
     for directory, page in [(output, "report.md")] + ([(docs, "benchmarks.md")] if complete else []):
