@@ -299,6 +299,17 @@ static void note_unshown(const Zhurnal__V1__Event *event)
     }
 }
 
+/* To void such a plan is a change that GetPage does not show either. */
+static void note_void(const Zhurnal__V1__EventRef *ref)
+{
+    for (const struct recorded *one = s.accepted; one < s.accepted + s.count; one++) {
+        if (one->event->kind_case == KIND(INDIVIDUAL_PLAN_SET) &&
+            memcmp(one->ref.entry_id, ref->entry_id.data, SCHOOL_ENTRY_ID_SIZE) == 0) {
+            note_unshown(one->event);
+        }
+    }
+}
+
 static void note_event(const Zhurnal__V1__Event *event, uint64_t index)
 {
     const int kind = (int)event->kind_case;
@@ -317,6 +328,8 @@ static void note_event(const Zhurnal__V1__Event *event, uint64_t index)
         note_closing(index);
     } else if (kind == KIND(WRITTEN_WORK_CHECKED) || kind == KIND(INDIVIDUAL_PLAN_SET)) {
         note_unshown(event);
+    } else if (kind == KIND(ENTRY_VOIDED)) {
+        note_void(event->entry_voided->ref);
     } else if (kind == KIND(UNLOCK_GRANTED) && event->unlock_granted->page - PAGE < PAGES) {
         for (unsigned k = 0; k < PERIODS; k++) {
             signatures[event->unlock_granted->page - PAGE][k].was_unlocked = true;
@@ -623,11 +636,16 @@ static void follow_printouts(void)
 }
 
 /* Every second school has random entries before its signing too, and every third an old log. */
-static void run_school(uint64_t number)
+static void run_school(uint64_t number, int wanted_kind)
 {
     random_school_open(&s, 4 * number + 1);
-    rules_raise_level(s.f, number % 3 == 2 ? LEVEL_OF_SECOND_YEAR : JOURNAL_LEVEL_MAX);
+    const bool is_old = number % 3 == 2 && wanted_kind == 0;
+    rules_raise_level(s.f, is_old ? LEVEL_OF_SECOND_YEAR : JOURNAL_LEVEL_MAX);
     set_up(s.f);
+    if (wanted_kind == KIND(TEXTS_ERASED)) { /* It needs a block that is three days old. */
+        STORY(s.f, HEAD, MONDAY,
+            "{'texts_blocked': {'person': %d, 'categories': [3], 'reason': 1}}", ANNA);
+    }
     random_school_note_set_up(&s);
     memset(signatures, 0, sizeof signatures);
     memset(owners, 0, sizeof owners);
@@ -637,8 +655,9 @@ static void run_school(uint64_t number)
     }
     follow_printouts();
     s.looks_back = true;
+    s.wanted_kind = wanted_kind;
     record(number / MODES % 2 != 0 ? ENTRIES / 2 : 0);
-    sign(s.f, (enum mode)(number % MODES));
+    sign(s.f, wanted_kind == KIND(HOMEWORK_HANDED_IN) ? SOME_PAGES : (enum mode)(number % MODES));
     if (s.f->ledger.level >= LEVEL_OF_FAMILIES) {
         hand_in_and_delete_photo(s.f);
     }
@@ -670,8 +689,8 @@ static uint16_t find_untried_kind(void)
     return 0;
 }
 
-/* A new kind of event changes all random schools. So more of them follow until each kind is tried.
- */
+/* A change of the contract changes all random schools. So more of them follow, each with many
+ * events of a kind that is still untried. To repeat one of these, repeat the whole run. */
 static void each_change_of_a_signed_page_is_refused_or_shown(void **state)
 {
     (void)state;
@@ -683,7 +702,7 @@ static void each_change_of_a_signed_page_is_refused_or_shown(void **state)
             fail_msg("no school has tried a %s", event_table_name(find_untried_kind()));
         }
         print_message("ZHURNAL_SEED=%" PRIu64 ": ", first + i);
-        run_school(first + i);
+        run_school(first + i, i >= schools ? find_untried_kind() : 0);
     }
     for (size_t i = 0; i < events_count; i++) {
         const uint16_t kind = events_table[i]->kind;

@@ -243,6 +243,11 @@ static struct recorded choose_model(struct random_school *s)
             example = examples[below(s, example_count)];
         } while (is_harmless(example));
     }
+    for (unsigned i = 0; s->wanted_kind != 0 && i < example_count; i++) {
+        if ((int)examples[i]->kind_case == s->wanted_kind && below(s, 4) == 0) {
+            example = examples[i];
+        }
+    }
     return below(s, 3) == 0 ? *random_school_choose(s, (int)example->kind_case)
                             : (struct recorded){.event = example};
 }
@@ -260,7 +265,8 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
             event->day = civil_day_of_number(civil_day_number(MONDAY) - 30 + (int)below(s, 70));
         }
         if (event->kind_case == KIND(WORK_PLANNED)) { /* The examples' days are soon over. */
-            event->work_planned->due_day = s->fields.today;
+            /* A signed quarter refuses a work of today. */
+            event->work_planned->due_day = civil_day_add(s->fields.today, s->looks_back ? 60 : 0);
         } else if (event->kind_case == KIND(LESSON_MOVED)) {
             event->lesson_moved->to_day = s->fields.today;
         } else if (event->kind_case == KIND(HOMEWORK_HANDED_IN)) {

@@ -28,6 +28,7 @@ struct random_school {
     /* Set it to aim at signed pages: entries then have one event, which is seldom SIGNED_HARMLESS.
      * Half are dated around MONDAY, and most voids have the right day and author. */
     bool looks_back;
+    int wanted_kind; /* If it is not 0, many entries try this kind of event. */
 };
 
 /* Of all schools so far. */
