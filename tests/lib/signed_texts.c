@@ -162,7 +162,7 @@ static uint64_t hash_short_cells(const char *text)
 }
 
 /* Whether the cell says «ныне» with a name that `former` has. */
-static bool is_named_back(const char *cell, const char *former)
+static bool has_name_of_now(const char *cell, const char *former)
 {
     for (const char *at = strstr(cell, NOW); at != NULL; at = strstr(at, NOW)) {
         at += strlen(NOW);
@@ -174,16 +174,17 @@ static bool is_named_back(const char *cell, const char *former)
 }
 
 /* A cell that was taken with «ныне» shows two signings, at which a name was not the same. If that
- * name goes back to the first one, the cell gives the second one as its former name. */
+ * name changes again, also back to the first one, the cell gives the second one as its former name.
+ */
 static bool is_same_cell(struct bytes then, struct bytes now)
 {
     char *taken = strndup((const char *)then.data, then.size);
     char *cell = strndup((const char *)now.data, now.size);
-    const bool has_two_signings = strstr(taken, NOW) != NULL;
-    keep_former_names(taken);
-    const bool is_back = has_two_signings && is_named_back(cell, taken);
+    const bool is_renamed = strstr(cell, NOW) != NULL;
     keep_former_names(cell);
-    const bool is_same = is_back || strcmp(taken, cell) == 0;
+    const bool has_second_name = is_renamed && has_name_of_now(taken, cell);
+    keep_former_names(taken);
+    const bool is_same = has_second_name || strcmp(taken, cell) == 0;
     free(taken);
     free(cell);
     return is_same;
