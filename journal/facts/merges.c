@@ -67,6 +67,18 @@ bool merges_name(struct facts *facts, uint64_t person)
     return find(facts, person, true) != NULL;
 }
 
+bool merges_ever_name(struct facts *facts, uint64_t person)
+{
+    (void)merges_exist(facts); /* It reads the row. */
+    for (size_t i = 0; i < facts->merges.count; i++) {
+        const struct fact *fact = &facts->merges.at[i];
+        if (fact->merge.person == person || fact->merge.dropped == person) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The chain ends, because a merge never names a dropped id. */
 uint64_t merges_kept(struct facts *facts, uint64_t person)
 {

@@ -21,6 +21,8 @@ enum { MERGES_IDS_MAX = 16 }; /* The most ids of one person. The validator check
 uint64_t merges_kept(struct facts *facts, uint64_t person);
 /* Whether a merge in force has kept this id, or dropped it. */
 bool merges_name(struct facts *facts, uint64_t person);
+/* Like merges_name(), but a voided merge counts too. */
+bool merges_ever_name(struct facts *facts, uint64_t person);
 /* The merge in force that has dropped this id; NULL: there is none. */
 const struct fact *merges_dropping(struct facts *facts, uint64_t person);
 

@@ -1,7 +1,9 @@
 #include "journal/model/lesson.h"
 
 #include "journal/facts/handed_in.h"
+#include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/model/pages.h"
 #include "journal/model/planned_works.h"
 #include "journal/model/work_checking.h"
 #include "proto/short_names.h"
@@ -105,10 +107,33 @@ static bool add_homework(struct viewing *v, const struct fact *fact)
 
 /* ---- each of these adds one fact to the lesson; false: no memory ---- */
 
+/* The row of a merged pupil is put together from the moves and merges in force now, so it cannot
+ * tell where he was earlier. This reads the journal as it was, under each of his ids. */
+static bool was_any_id_called(
+    struct source *source, uint64_t page, const struct fact *roll, uint64_t pupil)
+{
+    const struct merges_ids ids = merges_ids_of(&source->facts, pupil);
+    struct arena arena;
+    struct source then;
+    bool was = false;
+    arena_init(&arena, READING_ARENA_LIMIT);
+    source_init(&then, source->reader, source->facts.school, roll->index, &arena);
+    const struct fact *opened = pages_find(&then, page);
+    for (size_t i = 0; opened != NULL && !was && i < ids.count; i++) {
+        const uint64_t id = merges_kept(&then.facts, ids.at[i]);
+        was = people_on_page(&then.facts, opened, id, roll->day) != NULL;
+    }
+    arena_reset(&arena);
+    return was;
+}
+
 bool reading_was_called(
     struct source *source, const struct fact *opened, const struct fact *roll, uint64_t pupil)
 {
     struct facts *facts = &source->facts;
+    if (merges_ever_name(facts, pupil)) {
+        return was_any_id_called(source, opened->page.page, roll, pupil);
+    }
     uint64_t as_of = facts->as_of;
     facts->as_of = roll->index;
     bool was = people_on_page(facts, opened, pupil, roll->day) != NULL;

@@ -1,5 +1,6 @@
 /* GetPage shows all that was written at a lesson. */
 #include "proto/short_names.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -110,6 +111,37 @@ static void who_came_after_the_roll_call_was_not_called(void **state)
     assert_int_equal(read_page(f)->lessons[0]->n_not_called, 0);
 }
 
+/* BORIS is in the class only by the enrolment of his second id, and then a plan takes him off the
+ * page. Whatever becomes of that enrolment or of the merge, his absence must not come back. */
+static void a_merged_pupil_stays_called(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_raise_level(f, JOURNAL_LEVEL_MAX);
+    STORY(f, SECRETARY, SET_UP_DAY, STORY_PERSON ", " STORY_ENROL, NEW_PUPIL, NEW_PUPIL, CLASS);
+    struct rules_event enrolled = rules_event(f, 2);
+    STORY(f, SECRETARY, SET_UP_DAY, "{'pupil_left': {'pupil': %d, 'class_id': %d}}", BORIS, CLASS);
+    STORY(f, HEAD, MONDAY, STORY_MERGE, BORIS, NEW_PUPIL);
+    struct rules_event merged = rules_event(f, 1);
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    views_call_roll(begin(f), BORIS);
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(read_page(f)->lessons[0]->n_attendance, 1);
+    STORY(f, DEPUTY, MONDAY,
+        "{'individual_plan_set': {'pupil': %d, 'subject': %d, 'from_day': %d, 'document_part': 1}}",
+        BORIS, SUBJECT, MONDAY);
+    assert_int_equal(read_page(f)->lessons[0]->n_attendance, 0);
+
+    struct school_draft *draft = rules_begin(f, SECRETARY, ROLE(SECRETARY), SET_UP_DAY);
+    Zhurnal__V1__PupilEnrolled *again = DRAFT_ADD(draft, pupil_enrolled, PUPIL_ENROLLED);
+    again->pupil = NEW_PUPIL;
+    again->class_id = CLASS;
+    rules_replace(draft, &enrolled, ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP);
+    assert_int_equal(rules_end(f), 0);
+    assert_int_equal(read_page(f)->lessons[0]->n_attendance, 0);
+    assert_int_equal(story_void(f, HEAD, MONDAY, merged), 0);
+    assert_int_equal(read_page(f)->lessons[0]->n_attendance, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -117,6 +149,7 @@ int main(void)
             a_page_has_all_that_was_written, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             who_came_after_the_roll_call_was_not_called, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(a_merged_pupil_stays_called, rules_set_up, rules_tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
