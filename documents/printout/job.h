@@ -180,6 +180,9 @@ void signature_write(struct printout *printout, const Zhurnal__V1__GetControlRes
 
 /* Notes a sign-off that the section shows, or whose marks it shows. False: out of memory. */
 bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock *lock);
+/* Whether one of the page's signatures by a person is no later than `lock`, which may be NULL. */
+bool signed_state_was_signed(
+    const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodLock *lock);
 /* Counts the section as unsigned unless this page is signed. lock: for its period, or NULL. */
 void signed_state_require(struct printout *printout, const Zhurnal__V1__GetControlResponse *control,
     const Zhurnal__V1__PeriodLock *lock);

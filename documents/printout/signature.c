@@ -67,6 +67,17 @@ static void write_lock(struct printout *printout, const Zhurnal__V1__PeriodDefin
     html_end(html, tag);
 }
 
+/* The page is not drawn as of a closing that is older than all its signatures. So it must not name
+ * that closing, unless it also says that it has changed since. */
+static const Zhurnal__V1__PeriodLock *find_printable(const struct printout *printout,
+    const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period)
+{
+    const Zhurnal__V1__PeriodLock *lock = signature_find(printout, control, period);
+    const bool is_left_out = printout->level >= LEVEL_OF_FAMILIES && lock != NULL &&
+        !lock->changed && !signed_state_was_signed(control, lock);
+    return is_left_out ? NULL : lock;
+}
+
 /* A year's page shows all signatures. A term's page shows its own, or else that of the year.
  * Returns NULL if the event is not a period, or the page shows no signature for it. */
 static const Zhurnal__V1__PeriodLock *find_shown(const struct printout *printout,
@@ -76,10 +87,10 @@ static const Zhurnal__V1__PeriodLock *find_shown(const struct printout *printout
         return NULL;
     }
     const Zhurnal__V1__PeriodDefined *period = event->period_defined;
-    const bool has_own = signature_find(printout, control, printout->period) != NULL;
+    const bool has_own = find_printable(printout, control, printout->period) != NULL;
     const bool is_shown = printout->period->period_kind == PERIOD(YEAR) ||
         (has_own ? period == printout->period : period->period_kind == PERIOD(YEAR));
-    return is_shown ? signature_find(printout, control, period) : NULL;
+    return is_shown ? find_printable(printout, control, period) : NULL;
 }
 
 bool signature_note(struct printout *printout, const Zhurnal__V1__GetControlResponse *control)

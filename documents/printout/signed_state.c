@@ -31,17 +31,22 @@ bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock 
     return true;
 }
 
-/* Marks the section as not wholly signed unless a person had signed the page by the time of `lock`.
- * The closing of a year is no proof: in an old log a page may have been opened after it. */
+/* The closing of a year is no proof: a page may have been opened after it. */
+bool signed_state_was_signed(
+    const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodLock *lock)
+{
+    bool was_signed = false;
+    for (size_t i = 0; lock != NULL && i < control->pages[0]->n_locks; i++) {
+        const Zhurnal__V1__PeriodLock *other = control->pages[0]->locks[i];
+        was_signed = was_signed || (!other->by_closing && other->index <= lock->index);
+    }
+    return was_signed;
+}
+
 void signed_state_require(struct printout *printout, const Zhurnal__V1__GetControlResponse *control,
     const Zhurnal__V1__PeriodLock *lock)
 {
-    bool has_existed = false;
-    for (size_t i = 0; lock != NULL && i < control->pages[0]->n_locks; i++) {
-        const Zhurnal__V1__PeriodLock *other = control->pages[0]->locks[i];
-        has_existed = has_existed || (!other->by_closing && other->index <= lock->index);
-    }
-    printout->signed_state.is_open = printout->signed_state.is_open || !has_existed;
+    printout->signed_state.is_open |= !signed_state_was_signed(control, lock);
 }
 
 /* ---- the school as of the signing ---- */

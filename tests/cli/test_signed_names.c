@@ -317,6 +317,37 @@ static void exams_come_into_the_printouts_of_a_signed_year(void **state)
     assert_false(archive_has(CHANGED));
 }
 
+static void a_page_opened_after_the_closing_shows_no_signature(void **state)
+{
+    const struct printout_options late = {.kind = PRINTOUT_PAGE, .id = 134, .period = WHOLE_YEAR};
+    struct rules_fixture *f = close_year(teach(*state));
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'page_opened': {'page': 134, 'pupil': %d, 'subject': 122, 'year': 100}}", ANNA);
+    STORY(f, HEAD, MONDAY, "{'school_renamed': {'name': 'Лицей'}}");
+    expect_text(print_for(HEAD, late), "Лицей", true);
+    expect_text(print_for(HEAD, late), "Закрыта вместе с годом", false);
+}
+
+/* The second signature replaces the only one that was older than the closing. */
+static void a_page_signed_again_in_a_closed_year_keeps_the_name_of_the_school(void **state)
+{
+    struct rules_fixture *f = teach(*state);
+    sign(f, WHOLE_YEAR);
+    STORY(f, HEAD, JUNE, "{'year_closed': {'year': 100}}");
+    expect_text(print(PRINTOUT_PAGE, QUARTER), "Закрыта вместе с годом", true);
+    struct school_draft *d = rules_begin(f, HEAD, ROLE(HEAD), JUNE);
+    Zhurnal__V1__UnlockGranted *granted = DRAFT_ADD(d, unlock_granted, UNLOCK_GRANTED);
+    granted->page = PAGE;
+    granted->period = WHOLE_YEAR;
+    granted->to_day = JUNE;
+    granted->reason_part = draft_part(d, HEAD, ZHURNAL__V1__BASIS__BASIS_SERVICE, "Пересдача");
+    assert_int_equal(rules_end(f), 0);
+    STORY(f, HEAD, JUNE, SIGN, PAGE, WHOLE_YEAR, f->ledger.last);
+    STORY(f, HEAD, MONDAY, "{'school_renamed': {'name': 'Лицей'}}");
+    expect_text(print(PRINTOUT_PAGE, QUARTER), "Лицей", false);
+    expect_text(print(PRINTOUT_PAGE, QUARTER), "год. Подписана: ", true);
+}
+
 static void form_group_of(struct rules_fixture *f, int group, int pupil, uint64_t subject)
 {
     struct school_draft *d = rules_begin(f, DEPUTY, ROLE(DEPUTY), SET_UP_DAY);
@@ -517,6 +548,8 @@ int main(void)
         TEST(a_pupil_without_a_signed_result_is_not_in_the_register),
         TEST(subjects_teachers_and_the_school_keep_their_signed_names),
         TEST(exams_come_into_the_printouts_of_a_signed_year),
+        TEST(a_page_opened_after_the_closing_shows_no_signature),
+        TEST(a_page_signed_again_in_a_closed_year_keeps_the_name_of_the_school),
         TEST(a_late_move_adds_no_column_to_a_signed_sheet),
         TEST(the_head_hides_a_former_name),
         TEST(a_former_name_can_be_erased),
