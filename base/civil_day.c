@@ -63,9 +63,8 @@ int64_t civil_day_number(uint32_t day)
 
 uint32_t civil_day_of_number(int64_t number)
 {
-    int64_t days = number + EPOCH;
-    assert(days >= 0);
-
+    /* The first release accepted any time zone, so a school's today can lie before the calendar. */
+    int64_t days = number + EPOCH > 0 ? number + EPOCH : 0;
     int64_t era = days / ERA_DAYS;
     int64_t day_of_era = days % ERA_DAYS;
     int64_t year_of_era =

@@ -34,6 +34,10 @@ static void days_are_counted_beyond_both_ends(void **state)
             assert_int_equal(civil_day_number(day), numbers[i]);
         }
     }
+    /* The first release accepted a time zone of INT32_MIN minutes, which is 4,000 years. */
+    const uint32_t earliest = civil_day_of_number(INT32_MIN / (24 * 60));
+    assert_false(civil_day_exists(earliest));
+    assert_int_equal(civil_day_add(earliest, -1), earliest);
 }
 
 int main(void)
