@@ -123,6 +123,7 @@ static bool was_any_id_called(
         const uint64_t id = merges_kept(&then.facts, ids.at[i]);
         was = people_on_page(&then.facts, opened, id, roll->day) != NULL;
     }
+    source->arena->status = arena.status != STATUS_OK ? arena.status : source->arena->status;
     arena_reset(&arena);
     return was;
 }
@@ -141,13 +142,12 @@ bool reading_was_called(
     return was;
 }
 
-/* Whether a later school order has put the pupil on another page for that day. At feature level 1
- * he may have been on none. */
-static bool has_moved(struct viewing *v, const struct fact *absent)
+bool reading_has_moved(
+    struct source *source, const struct fact *opened, const struct fact *absent, uint32_t day)
 {
     uint64_t pupil = absent->attendance.pupil;
-    return people_on_page(&v->source->facts, v->opened, pupil, v->lesson->day) == NULL &&
-        reading_was_called(v->source, v->opened, absent, pupil);
+    return people_on_page(&source->facts, opened, pupil, day) == NULL &&
+        reading_was_called(source, opened, absent, pupil);
 }
 
 static bool add_attendance(struct viewing *v, const struct fact *fact)
@@ -165,7 +165,7 @@ static bool add_attendance(struct viewing *v, const struct fact *fact)
     if (fact->attendance.code == 0 || (v->pupil != 0 && v->pupil != fact->attendance.pupil)) {
         return true; /* The absence was corrected to "present", or is another pupil's. */
     }
-    if (has_moved(v, fact)) {
+    if (reading_has_moved(v->source, v->opened, fact, lesson->day)) {
         return true;
     }
     Zhurnal__V1__AttendanceException *exception = arena_alloc(v->source->arena, sizeof *exception);

@@ -22,6 +22,10 @@ bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson,
  * was recorded. If his enrolment was backdated later, his attendance is unknown. */
 bool reading_was_called(
     struct source *source, const struct fact *opened, const struct fact *roll, uint64_t pupil);
+/* Whether a later school order has taken an absent pupil off the page for the lesson's day. The
+ * page then hides the absence. At feature level 1 he may never have been on the page. */
+bool reading_has_moved(
+    struct source *source, const struct fact *opened, const struct fact *absent, uint32_t day);
 
 /* Returns the homework as pages and diaries show it, or NULL if there is no memory. */
 Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct fact *fact);

@@ -2,6 +2,7 @@
 
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
+#include "journal/model/lesson.h"
 #include "journal/model/results.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/locks.h"
@@ -45,14 +46,18 @@ static bool add_line(struct version *v, struct line line)
 /* ---- lessons ---- */
 
 /* A fact never changes, so its log position is enough. But a merge can give it another pupil. */
-static bool add_lesson(struct version *v, uint64_t lesson)
+static bool add_lesson(struct version *v, uint64_t lesson, uint32_t day)
 {
     bool ok = true;
     FOR_EACH_FACT (recorded, &v->source.facts, ROW_LESSON, lesson, ANY_KIND) {
         struct fact fact = *recorded;
         uint64_t *persons[EVENT_PERSONS_MAX];
         const uint64_t pupil = event_table_persons(&fact, persons) > 0 ? *persons[0] : 0;
-        ok = ok && add_line(v, (struct line){LINE_RECORDED, pupil, {fact.index, fact.event}});
+        const bool is_hidden = fact.kind == KIND(ATTENDANCE_TAKEN) && pupil != 0 &&
+            reading_has_moved(&v->source, v->opened, recorded, day);
+        ok = ok &&
+            (is_hidden ||
+                add_line(v, (struct line){LINE_RECORDED, pupil, {fact.index, fact.event}}));
     }
     return ok;
 }
@@ -67,7 +72,7 @@ static bool add_lessons(struct version *v)
         v->period->period.last_day);
     while (ok && days_next(&days, &day, &list)) {
         FOR_EACH_FACT_IN (fact, &v->source.facts, list, KIND(LESSON_HELD)) {
-            ok = ok && add_lesson(v, fact->lesson.lesson);
+            ok = ok && add_lesson(v, fact->lesson.lesson, day);
         }
     }
     days_close(&days);

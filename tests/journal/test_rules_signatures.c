@@ -371,6 +371,26 @@ static void the_register_has_a_change_of_the_councils_decision(void **state)
         1);
 }
 
+/* The corrected year has none of the quarter's days, so no pupil's days are compared. */
+static void the_register_has_an_order_that_only_hides_an_absence(void **state)
+{
+    struct rules_fixture *f = *state;
+    rules_wait_until(f, MONDAY, AT(10, 0));
+    STORY(f, TEACHER, MONDAY,
+        STORY_LESSON
+        ", {'attendance_taken': {'lesson': %d, 'exceptions': [{'pupil': 41, 'code': 1}]}}",
+        LESSON, PAGE, 1, LESSON);
+    reach_june(f);
+    story_sign_off(f, PAGE, QUARTER);
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'replaces': %s, 'correction_reason': 1, 'school_year_opened': {'year': 100, "
+        "'first_day': 20270111, 'last_day': 20270531, 'week_days': 5}}",
+        story_ref(f->year_opened));
+    assert_null(strstr(read_register(f), "Алиева"));
+    STORY(f, DEPUTY, MONDAY, OWN_PLAN, MONDAY);
+    assert_non_null(strstr(read_register(f), "Алиева"));
+}
+
 #define CASE(name) cmocka_unit_test_setup_teardown(name, rules_set_up, rules_tear_down)
 #define OLD_CASE(name) \
     cmocka_unit_test_setup_teardown(name, rules_set_up_at_level_4, rules_tear_down)
@@ -379,6 +399,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         CASE(marks_are_not_brought_into_a_signed_result),
+        CASE(the_register_has_an_order_that_only_hides_an_absence),
         CASE(a_newcomer_brings_the_quarters_before_he_came),
         CASE(a_leaving_that_is_dated_back_frees_no_marks),
         CASE(the_signature_of_the_year_binds_the_final_marks_of_its_quarters),

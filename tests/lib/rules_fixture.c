@@ -334,6 +334,7 @@ static void form_school(struct rules_fixture *f)
     assigned->class_id = CLASS;
     assigned->from_day = SET_UP_DAY;
     record(f);
+    f->year_opened = rules_event(f, 1);
 }
 
 static void enrol_pupils(struct rules_fixture *f)

@@ -38,12 +38,19 @@ enum {
     LESSON = 1000, /* Free for tests, and all above. */
 };
 
+/* An event that was recorded, for later ones that name it. */
+struct rules_event {
+    uint8_t entry_id[SCHOOL_ENTRY_ID_SIZE];
+    uint32_t number;
+};
+
 struct rules_fixture {
     struct ledger ledger;
     struct journal journal;
     struct arena arena; /* Holds the last verdict. */
     struct verdict verdict;
     char sentence[VERDICT_SENTENCE_SIZE]; /* Its own, in English. */
+    struct rules_event year_opened;       /* The SchoolYearOpened of YEAR. */
 };
 
 /* cmocka's: *state is a struct rules_fixture. */
@@ -77,11 +84,6 @@ enum rule rules_end_as(struct rules_fixture *f, const Zhurnal__V1__Principal *pr
 /* Milliseconds from midnight. */
 #define AT(hours, minutes) (((int64_t)(hours)*60 + (minutes)) * 60 * 1000)
 
-/* An event that was recorded, for later ones that name it. */
-struct rules_event {
-    uint8_t entry_id[SCHOOL_ENTRY_ID_SIZE];
-    uint32_t number;
-};
 /* Of the entry that was recorded last. */
 struct rules_event rules_event(const struct rules_fixture *f, uint32_t number);
 Zhurnal__V1__EventRef *rules_ref(struct school_draft *draft, const struct rules_event *event);
