@@ -8,6 +8,7 @@
 #include "base/duration.h"
 #include "base/file.h"
 #include "base/hex.h"
+#include "base/numbers.h"
 #include "base/time_text.h"
 #include "base/wall_clock.h"
 #include "cli/client/district_settings.h"
@@ -565,10 +566,8 @@ static bool note_school(const struct record *record)
         return true;
     }
     const uint64_t school = wire_scalar(draft, DRAFT_SCHOOL, 0);
-    for (size_t i = 0; i < content->n_schools; i++) {
-        if (content->schools[i] == school) {
-            return true;
-        }
+    if (numbers_have(content->schools, content->n_schools, school)) {
+        return true;
     }
     uint64_t *grown =
         array_grow(content->schools, content->n_schools + 1, sizeof *grown, &restore.schools_room);

@@ -1,5 +1,6 @@
 #include "documents/import/divisions.h"
 
+#include "base/numbers.h"
 #include "proto/words/fold.h"
 
 #include <string.h>
@@ -11,10 +12,8 @@ enum { WORDS_MAX = 32 };
 /* Groups from OneRoster or before feature level 11 list no class: then name or pupils decide. */
 static bool is_for_class(struct lists *l, const Zhurnal__V1__GroupFormed *group, uint64_t class_id)
 {
-    for (size_t i = 0; i < group->n_class_ids; i++) {
-        if (group->class_ids[i] == class_id) {
-            return true;
-        }
+    if (numbers_have(group->class_ids, group->n_class_ids, class_id)) {
+        return true;
     }
     if (group->n_class_ids > 0) {
         return false;

@@ -1,5 +1,6 @@
 /* Plans the subjects that a grade marks by half-years, which the rows of its classes list. An
  * import only adds such subjects. */
+#include "base/numbers.h"
 #include "documents/import/steps.h"
 #include "proto/feature_levels.h"
 #include "proto/words/quarters.h"
@@ -69,10 +70,8 @@ static bool has_results(struct lists *l, const Zhurnal__V1__HalfYearMarksSet *se
 static void add_subject(struct lists *l, const struct list_class *class,
     Zhurnal__V1__HalfYearMarksSet *set, const struct roster_row *course)
 {
-    for (size_t i = 0; i < set->n_subjects; i++) {
-        if (set->subjects[i] == course->id) {
-            return;
-        }
+    if (numbers_have(set->subjects, set->n_subjects, course->id)) {
+        return;
     }
     if (set->grade == 1 || set->n_subjects == QUARTERS_HALF_YEAR_SUBJECTS_MAX) {
         job_fault(l, class->place,

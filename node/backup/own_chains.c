@@ -1,5 +1,6 @@
 #include "node/backup/own_chains.h"
 
+#include "base/numbers.h"
 #include "base/time_units.h"
 #include "node/backup/backup_lists.h"
 #include "node/common/log_time.h"
@@ -8,15 +9,6 @@
 #include <string.h>
 
 /* ---- which backup belongs to which chain ---- */
-
-static bool is_member(const struct other_members *others, uint64_t node)
-{
-    bool is_found = false;
-    for (size_t i = 0; i < DRIVER_MEMBERS_MAX; i++) {
-        is_found = is_found || others->nodes[i] == node;
-    }
-    return is_found;
-}
 
 /* Whether the head of a later backup names the file without a head as an earlier backup. */
 static bool names(const struct own_backup *later, const struct own_backup *headless)
@@ -63,7 +55,8 @@ static void add_link(struct own_chains *chains, size_t place, const struct other
         chains->count++;
         chain->last = place;
         chain->scrubbed = link->scrubbed;
-        chain->is_ours = link->maker != 0 && !is_member(others, link->maker);
+        chain->is_ours =
+            link->maker != 0 && !numbers_have(others->nodes, DRIVER_MEMBERS_MAX, link->maker);
         chain->history = chain->is_ours && link->has_head && chains->proven != NULL
             ? HISTORY_CONTINUED
             : HISTORY_UNKNOWN;

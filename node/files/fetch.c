@@ -5,6 +5,7 @@
  * whatever is queued on it. So only one piece of a file is on its way from a member at a time, and
  * the size of the pieces adapts: it shrinks when a piece takes much longer than the fastest one
  * did. */
+#include "base/numbers.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
 #include "node/files/files_private.h"
@@ -79,11 +80,8 @@ static void give_up_source(struct fetch *fetch, const char *why)
 
 static bool was_tried(const struct fetch *fetch, uint64_t node)
 {
-    bool was = fetch->tried_count == DRIVER_MEMBERS_MAX;
-    for (unsigned i = 0; i < fetch->tried_count; i++) {
-        was = was || fetch->tried[i] == node;
-    }
-    return was;
+    return fetch->tried_count == DRIVER_MEMBERS_MAX ||
+        numbers_have(fetch->tried, fetch->tried_count, node);
 }
 
 /* The file's hash chooses the first member, so that a new node does not copy all from one. */

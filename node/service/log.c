@@ -1,5 +1,6 @@
 /* Replay sends the log in pieces. The next piece is read when the client has taken the last one. So
  * a replay holds at most one piece in memory, and none while it waits for new entries. */
+#include "base/numbers.h"
 #include "journal/erasure/coverage.h"
 #include "journal/school_entries.h"
 #include "node/service/access.h"
@@ -66,12 +67,8 @@ static enum record_kind kind_to_send(
 static bool wants_school(
     const Zhurnal__V1__ReplayRequest *request, bool is_command, const struct verdict *verdict)
 {
-    for (size_t i = 0; i < request->n_schools && is_command; i++) {
-        if (request->schools[i] == verdict->school) {
-            return true;
-        }
-    }
-    return request->n_schools == 0;
+    return request->n_schools == 0 ||
+        (is_command && numbers_have(request->schools, request->n_schools, verdict->school));
 }
 
 /* An accepted entry of school 0 without personal text. A refused entry does not count: a front end
@@ -251,12 +248,7 @@ static int read_records(struct replay *replay, const struct journal_reader *read
 /* Whether the index by school can be used. It lacks the undecodable records that school 0 gets. */
 static bool has_index(const Zhurnal__V1__ReplayRequest *request)
 {
-    for (size_t i = 0; i < request->n_schools; i++) {
-        if (request->schools[i] == 0) {
-            return false;
-        }
-    }
-    return request->n_schools > 0;
+    return request->n_schools > 0 && !numbers_have(request->schools, request->n_schools, 0);
 }
 
 /* Reads only the entries of the schools that are asked for. Their bytes are copied into the arena.

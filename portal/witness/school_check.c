@@ -1,4 +1,5 @@
 #include "base/directory.h"
+#include "base/numbers.h"
 #include "base/time_units.h"
 #include "portal/witness/school_check_job.h"
 #include "proto/codec/api_method.h"
@@ -204,10 +205,8 @@ static json_t *ask_self_checks(struct school_check *check)
         const Zhurnal__V1__StatusResponse *status = !check->answers[place]
             ? NULL
             : school_check_ask(check, place, (struct nodes_question){.request = &request.base});
-        bool is_new = status != NULL && status->n_groups > 0;
-        for (size_t i = 0; is_new && i < count; i++) {
-            is_new = nodes[i] != status->node;
-        }
+        const bool is_new =
+            status != NULL && status->n_groups > 0 && !numbers_have(nodes, count, status->node);
         if (is_new) {
             const Zhurnal__V1__GroupStatus *group = status->groups[0];
             oldest_ms =

@@ -1,5 +1,7 @@
 #include "rpc/certs/identity.h"
 
+#include "base/numbers.h"
+
 #include <assert.h>
 #include <stdio.h>
 #include <strings.h>
@@ -101,12 +103,7 @@ bool identity_kind_has_schools(enum identity_kind kind)
 bool identity_names_school(const struct identity *identity, uint64_t school)
 {
     assert(identity->school_count <= IDENTITY_SCHOOLS_MAX);
-    for (size_t i = 0; i < identity->school_count; i++) {
-        if (identity->schools[i] == school) {
-            return true;
-        }
-    }
-    return false;
+    return numbers_have(identity->schools, identity->school_count, school);
 }
 
 const char *identity_limit_text(enum identity_limit limit)

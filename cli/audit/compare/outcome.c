@@ -1,6 +1,7 @@
 #include "cli/audit/compare/outcome.h"
 
 #include "base/civil_day.h"
+#include "base/numbers.h"
 #include "base/version.h"
 #include "cli/audit/compare/stored.h"
 #include "cli/common/json_out.h"
@@ -75,11 +76,7 @@ static const struct difference *differences_of(
 
 void heard_nodes_add(struct heard_nodes *heard, uint64_t node, size_t members)
 {
-    bool is_new = true;
-    for (size_t i = 0; i < heard->count; i++) {
-        is_new = is_new && heard->ids[i] != node;
-    }
-    if (is_new) {
+    if (!numbers_have(heard->ids, heard->count, node)) {
         assert(heard->count < ENDPOINTS_MAX);
         heard->ids[heard->count++] = node;
     }

@@ -2,6 +2,7 @@
 
 #include "base/endpoint.h"
 #include "base/node_name.h"
+#include "base/numbers.h"
 #include "cli/setup/member/member.h"
 
 #include <assert.h>
@@ -14,10 +15,8 @@ enum fit { FITS_NOT, FITS_WITHOUT_PORT, FITS };
 
 static void add(struct former_members *set, uint64_t node)
 {
-    for (size_t i = 0; i < set->count; i++) {
-        if (set->nodes[i] == node) {
-            return;
-        }
+    if (numbers_have(set->nodes, set->count, node)) {
+        return;
     }
     assert(set->count < sizeof set->nodes / sizeof *set->nodes);
     set->nodes[set->count++] = node;
