@@ -1,5 +1,6 @@
 #include "documents/tables/header.h"
 
+#include "base/text_match.h"
 #include "documents/tables/person_name.h"
 #include "documents/tables/values.h"
 
@@ -35,11 +36,6 @@ struct census {
     bool opens_with_fields;     /* All cells before the first value name a field. */
 };
 
-static bool is_sign_of_numbers(const char *text)
-{
-    return strncmp(text, "№", strlen("№")) == 0;
-}
-
 static struct census count_cells(
     const struct table_kind *kind, const struct sheet *sheet, size_t row)
 {
@@ -66,7 +62,7 @@ static struct census count_cells(
             c.key = heading.sense == HEADING_KEY && column < c.key ? column : c.key;
             c.fields += kind->form != NULL && *count == 0;
             *count |= kind->form != NULL;
-        } else if (text[0] != '\0' && !is_sign_of_numbers(text)) {
+        } else if (text[0] != '\0' && !text_begins_with(text, "№")) {
             const bool is_name = heading.sense <= HEADING_TEXT && person_name_words(text) > 1;
             c.plain += heading.sense == HEADING_PLAIN;
             c.data += heading.sense <= HEADING_TEXT && (is_name || isdigit((unsigned char)text[0]));
@@ -277,7 +273,7 @@ static bool heads_grid(struct header *header, const struct table_kind *kind, siz
     const bool has_axis = c.axis >= 2 && !is_lesson &&
         (2 * others <= c.values || (c.named > 0 && c.plain == 0 && others <= 2 * c.values));
     if (has_axis || (c.opening == HEADING_MARGIN && c.opens_with_fields && !is_caption)) {
-        set_main(header, row, c.first + is_sign_of_numbers(text));
+        set_main(header, row, c.first + text_begins_with(text, "№"));
         header->margin = margin_of(kind, sheet, row, &c);
         header->has_key = false;
         return true;
@@ -349,7 +345,7 @@ static size_t next_table(const struct header *header, const struct table_kind *k
                 (!is_list && value_is(text, "фио*") &&
                     heading_at(kind, sheet, row, column).sense == HEADING_KEY));
         if (is_key &&
-            (is_sign_of_numbers(left) ||
+            (text_begins_with(left, "№") ||
                 (is_list && left[0] == '\0' &&
                     strcmp(sheet_text(sheet, row, column + 1),
                         sheet_text(sheet, row, header->corner + 1)) == 0))) {

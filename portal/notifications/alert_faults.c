@@ -1,15 +1,12 @@
 #include "portal/notifications/alert_faults.h"
 
+#include "base/bytes.h"
+
 #include <stdio.h>
 #include <string.h>
 
 static const uint32_t FNV_OFFSET = 2166136261U;
 static const uint32_t FNV_PRIME = 16777619U;
-
-static bool is_word(const char *word, size_t size, const char *wanted)
-{
-    return size == strlen(wanted) && memcmp(word, wanted, size) == 0;
-}
 
 /* Whether the word is a number, a date, a time, or a unit of duration_text(). An IP address has
  * several dots, and does not count as a number. */
@@ -18,8 +15,9 @@ static bool varies(const char *word, size_t size)
     size -= size > 0 && word[size - 1] == ',';
     const bool is_number = strspn(word, "0123456789-:+TZ.") >= size &&
         memchr(word, '.', size) == memrchr(word, '.', size);
-    return is_number || is_word(word, size, "s") || is_word(word, size, "min") ||
-        is_word(word, size, "h") || is_word(word, size, "d");
+    const struct bytes unit = bytes_of(word, size);
+    return is_number || bytes_equal_text(unit, "s") || bytes_equal_text(unit, "min") ||
+        bytes_equal_text(unit, "h") || bytes_equal_text(unit, "d");
 }
 
 /* Identifies a problem by the FNV-1a hash of its line, from after the level to the next colon.
@@ -35,7 +33,7 @@ static uint32_t fault_of(const char *line)
         for (size_t i = 0; i < hashed; i++) {
             hash = (hash ^ (uint8_t)word[i]) * FNV_PRIME;
         }
-        is_name = is_word(word, size, "school");
+        is_name = bytes_equal_text(bytes_of(word, size), "school");
         word += size;
     }
     return hash;
