@@ -210,11 +210,6 @@ static bool add_line(struct buffer *text, const char *before, const char *word)
         buffer_append(text, "\n", 1) == STATUS_OK;
 }
 
-static int no_memory(const struct parser *p)
-{
-    return error_no_memory(p->err);
-}
-
 /* ---- checkpoints and receipts ---- */
 
 /* Finds a checkpoint's origin in the word, or returns NULL. A scanner or label may add a prefix. */
@@ -265,7 +260,7 @@ static int take_note(
         (void)snprintf(start, sizeof start, "— %s ", name);
         ok = add_line(&to->note, start, word);
     }
-    return ok ? STATUS_OK : no_memory(p);
+    return ok ? STATUS_OK : error_no_memory(p->err);
 }
 
 static int take_checkpoint(const struct parser *p, const char **at, const char *origin)
@@ -304,7 +299,7 @@ static int take_receipt(const struct parser *p, const char **at)
     struct buffer text = {0};
     struct receipt receipt = {0};
     struct evidence piece = {.kind = EVIDENCE_RECEIPT, .file = p->name};
-    int status = !take_receipt_head(at, word, &text) ? no_memory(p)
+    int status = !take_receipt_head(at, word, &text) ? error_no_memory(p->err)
         : *word == '\0' ? error_set(p->err, STATUS_INVALID, "a receipt in it is truncated")
                         : STATUS_OK;
     const char *checkpoint_at = *at;
@@ -312,7 +307,7 @@ static int take_receipt(const struct parser *p, const char **at)
     if (status == STATUS_OK) {
         status = buffer_append(&text, piece.note.bytes, piece.note.size) == STATUS_OK
             ? receipt_parse(buffer_bytes(&text), &receipt, p->err)
-            : no_memory(p);
+            : error_no_memory(p->err);
     }
     buffer_deinit(&text);
     if (status != STATUS_OK) {
@@ -423,7 +418,7 @@ static int add_to_report(const struct parser *p, const struct checkpoint *checkp
     struct evidence *last = &p->list->pieces[p->list->count - 1];
     return buffer_append(&last->report.checkpoints, checkpoint, sizeof *checkpoint) == STATUS_OK
         ? STATUS_OK
-        : no_memory(p);
+        : error_no_memory(p->err);
 }
 
 /* Reads the next checkpoint of a report, skipping other text such as a page heading. A checkpoint
