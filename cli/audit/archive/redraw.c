@@ -8,7 +8,6 @@
 #include "journal/reports/extract.h"
 #include "journal/rules/deadlines.h"
 #include "proto/codec/encode.h"
-#include "proto/feature_levels.h"
 #include "proto/words/words.h"
 #include <zhurnal/v1/journal.pb-c.h>
 

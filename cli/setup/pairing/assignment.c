@@ -6,8 +6,6 @@
 #include "proto/codec/guard.h"
 #include "storage/founding.h"
 
-#include <stdio.h>
-
 static int read_authority(
     struct assignment *assignment, const Zhurnal__Pairing__V1__Offer *offer, struct error *err)
 {
