@@ -10,6 +10,7 @@
  *    votes only for logs that are not behind either. It may have acknowledged what it lacks.
  *
  * The node compares its own present state with an answer, so a late answer does no harm. */
+#include "base/numbers.h"
 #include "node/consensus/driver_private.h"
 #include "storage/state.h"
 
@@ -25,9 +26,7 @@ static bool log_is_less(const struct driver_promise *a, const struct driver_prom
 
 static void remember(struct driver_peer *peer, const struct driver_promise *told)
 {
-    if (told->term > peer->told.term) {
-        peer->told.term = told->term;
-    }
+    peer->told.term = max_u64(peer->told.term, told->term);
     if (log_is_less(&peer->told, told)) {
         peer->told.write_term = told->write_term;
         peer->told.last_index = told->last_index;
@@ -45,9 +44,7 @@ void driver_note_flushed(struct driver *d, const struct driver_write *write)
         d->flushed.last_index = change->truncate_from - 1;
         d->flushed.last_term = driver_term_of(d, d->flushed.last_index);
     }
-    if (change->write_term > d->flushed.write_term) {
-        d->flushed.write_term = change->write_term;
-    }
+    d->flushed.write_term = max_u64(d->flushed.write_term, change->write_term);
 }
 
 /* ---- what this start knows of the members ---- */

@@ -1,5 +1,6 @@
 #include "node/consensus/tail.h"
 
+#include "base/numbers.h"
 #include "base/status.h"
 
 #include <assert.h>
@@ -125,9 +126,7 @@ void tail_truncate(struct tail *tail, uint64_t index)
         forget(tail, slot(tail, tail_last(tail)));
         tail->count--;
     }
-    if (index < tail->first) {
-        tail->first = index;
-    }
+    tail->first = min_u64(tail->first, index);
 }
 
 void tail_trim(struct tail *tail, uint64_t index, size_t bytes_max)

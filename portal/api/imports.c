@@ -1,5 +1,6 @@
 #include "portal/api/imports.h"
 
+#include "base/numbers.h"
 #include "portal/api/answer.h"
 #include "portal/api/import_work.h"
 #include "portal/auth/signin.h"
@@ -199,9 +200,7 @@ static void after_step(void *arg)
                 .message = "the list needs too much memory: send it in parts",
                 .russian = "Список слишком велик. Разделите его на части."});
     } else if (work->next_read != NULL) {
-        if (work->next_read->min_index < import->index) {
-            work->next_read->min_index = import->index;
-        }
+        work->next_read->min_index = max_u64(work->next_read->min_index, import->index);
         nodes_call_encoded(import->portal->cluster, &work->next_read->base, on_roster, import);
     } else if (work->is_agreed && import->request->as_of_ms != 0) {
         /* The file was compared with stale data, so the journal may already have these changes. */

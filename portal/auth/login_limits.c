@@ -1,5 +1,6 @@
 #include "portal/auth/login_limits.h"
 
+#include "base/numbers.h"
 #include "base/sha256.h"
 #include "base/time_units.h"
 #include "base/uuid.h"
@@ -64,9 +65,7 @@ unsigned login_limits_wait_s(struct login_limits *login_limits, const void *key,
     for (uint64_t i = free_tries; i < failures && wait_ms < WAIT_MAX_MS; i++) {
         wait_ms *= 2;
     }
-    if (wait_ms > WAIT_MAX_MS) {
-        wait_ms = WAIT_MAX_MS;
-    }
+    wait_ms = min_u64(wait_ms, WAIT_MAX_MS);
     uint64_t end_ms = guess->last_ms + wait_ms;
     return now_ms >= end_ms ? 0 : (unsigned)((end_ms - now_ms + MS_IN_S - 1) / MS_IN_S);
 }

@@ -283,9 +283,7 @@ static void load(struct mailbox *m, int64_t now_ms)
         read_report(m, report, &m->usage.own, now_ms);
     }
     /* Keep report numbers growing: after a full disk, the file may lag behind the last report. */
-    if (m->usage.own.number < (uint64_t)now_ms) {
-        m->usage.own.number = (uint64_t)now_ms;
-    }
+    m->usage.own.number = max_u64(m->usage.own.number, (uint64_t)now_ms);
     arena_reset(&arena);
     buffer_deinit(&file);
 }
