@@ -24,11 +24,6 @@ static int second_leader(struct error *err, uint64_t from, uint64_t term)
         term);
 }
 
-static bool membership_decodes(ProtobufCBinaryData payload)
-{
-    return membership_is_valid(field_bytes(payload));
-}
-
 static int check_records(
     uint64_t from, const Zhurnal__Peer__V1__AppendEntries *append, struct error *err)
 {
@@ -41,7 +36,8 @@ static int check_records(
         if (record->term == 0 || record->term < last_term || record->term > append->term) {
             return malformed(err, from, "an entry of an impossible term");
         }
-        if (record->kind == RECORD_MEMBERSHIP && !membership_decodes(record->payload)) {
+        if (record->kind == RECORD_MEMBERSHIP &&
+            !membership_is_valid(field_bytes(record->payload))) {
             return malformed(err, from, "a membership that does not decode");
         }
         last_term = record->term;
@@ -90,7 +86,7 @@ static int check_install(const struct raft *raft, uint64_t from,
         !index_can_be(install->last_index) || install->last_term == 0 ||
         install->last_term > install->term || install->membership_index == 0 ||
         install->membership_index > install->last_index || install->version > UCHAR_MAX ||
-        !membership_decodes(install->membership)) {
+        !membership_is_valid(field_bytes(install->membership))) {
         return malformed(err, from, "impossible snapshot metadata");
     }
     return leads_term(raft, install->term) ? second_leader(err, from, install->term) : STATUS_OK;
