@@ -161,12 +161,12 @@ static uint64_t hash_short_cells(const char *text)
     return sum;
 }
 
-/* Whether the cell says «ныне» with a name that `former` has. */
-static bool has_name_of_now(const char *cell, const char *former)
+/* Whether the earlier cell says «ныне» with a name that the later one has. */
+static bool has_name_of_now(const char *earlier, const char *later)
 {
-    for (const char *at = strstr(cell, NOW); at != NULL; at = strstr(at, NOW)) {
+    for (const char *at = strstr(earlier, NOW); at != NULL; at = strstr(at, NOW)) {
         at += strlen(NOW);
-        if (memmem(former, strlen(former), at, strcspn(at, ")")) != NULL) {
+        if (memmem(later, strlen(later), at, strcspn(at, ")")) != NULL) {
             return true;
         }
     }
