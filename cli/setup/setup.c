@@ -567,6 +567,16 @@ static void warn_of_lost_schools(void)
     }
 }
 
+/* A machine with restored data gets its keys before its node runs and can check them. */
+static void warn_of_wrong_keys(void)
+{
+    bool all_fit = true;
+    if (setup.later.what != NULL &&
+        old_copy_name_wrong_keys(&setup.district, &all_fit) == EXIT_OK && !all_fit) {
+        say("look for a copy of the directory with the right key. " OLD_COPY_AFTER_RESTORE);
+    }
+}
+
 static int set_up(void)
 {
     struct district_directory *district = &setup.district;
@@ -617,6 +627,7 @@ static int set_up(void)
         shared_name_check_records(district);
         later_state_print(&setup.later, &district->context);
         warn_of_lost_schools();
+        warn_of_wrong_keys();
     }
     return code;
 }

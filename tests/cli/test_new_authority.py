@@ -213,9 +213,13 @@ def older_than_theft(here, second, third, fingerprint, machine):
                third("backup", "restore", here / "second.backup", "--node", "a2", "--address", "127.0.0.1:1", "--data",
                      machine.path / "data", "--backup-key", second.path / "backup.key"),
                0, f"join --new-authority {fingerprint}")
-    done = third("setup", machine.join("--new-authority", fingerprint), "--portal", "journal.example", "--lost",
-                 "127.0.0.1")
-    count.says("  and setup gives the heads their codes", done, 0, "School 77", "School 12")
+    advice = "restored from before --new-portal-key, run zhurnalctl join --new-authority"
+    count.says("  a plain setup notices it",
+               third("setup", machine.join(), "--portal", "journal.example", "--lost", "127.0.0.1"),
+               0, "matches no password of school 77", "of school 12", advice)
+    machine.joined()
+    done = third("setup", join(machine, "--new-authority", fingerprint))
+    count.says("  and with those steps setup gives the heads their codes", done, 0, "School 77", "School 12")
     code = re.search(rf"School 77, .*: login director, code ({CODE})", done.out)[1]
     wait_for(lambda: not is_port_free(machine.portal_port))
     count.expect("  which the portal accepts",

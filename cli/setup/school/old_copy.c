@@ -89,10 +89,25 @@ int old_copy_check_school(struct district_directory *district, uint64_t school)
         say("%s is an old copy: its key matches no password of school %" PRIu64
             ". Take %s or portal.key from the newest copy, or from /etc/zhurnal/portal on a portal "
             "for all schools. If the key is lost, and its portals too, first end these by "
-            "zhurnalctl portal remove. If the journal was restored from before --new-portal-key, "
-            "run zhurnalctl join --new-authority on its machine, and then setup",
+            "zhurnalctl portal remove. " OLD_COPY_AFTER_RESTORE,
             district->context.tls, school, district_older_key(school, name));
         return EXIT_REFUSED;
+    }
+    return code;
+}
+
+int old_copy_name_wrong_keys(struct district_directory *district, bool *all_fit)
+{
+    int code = EXIT_OK;
+    for (uint64_t id = 0; code == EXIT_OK && (id = district_next_school(district, id)) != 0;) {
+        enum key_fit key = KEY_FIT_UNUSED;
+        code = school_check_key(district, id, &key);
+        if (key == KEY_FIT_FAILS) {
+            say("the key in %s matches no password of school %" PRIu64
+                ", so nobody can sign in there",
+                district->context.tls, id);
+            *all_fit = false;
+        }
     }
     return code;
 }

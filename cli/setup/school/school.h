@@ -84,6 +84,12 @@ int school_login_holder(
 /* Checks the directory's key for the school's passwords. Makes a missing front-end certificate. */
 int old_copy_check_school(struct district_directory *district, uint64_t school);
 
+/* Names each school whose passwords the directory's key does not open, and then clears *all_fit. */
+int old_copy_name_wrong_keys(struct district_directory *district, bool *all_fit);
+#define OLD_COPY_AFTER_RESTORE                                                       \
+    "If the journal was restored from before --new-portal-key, run zhurnalctl join " \
+    "--new-authority on its machine, and then setup"
+
 /* Checks that no key for a new machine is outdated. school: its portal's only one, or 0 for all. */
 int old_copy_check_plan(struct district_directory *district, bool has_portal, uint64_t school);
 

@@ -108,19 +108,8 @@ static int give_code(struct takeover *t, uint64_t id)
 /* A key that was copied into the directory may be old. Only the running cluster can check that. */
 static int check_keys(struct district_directory *district)
 {
-    int code = EXIT_OK;
     bool all_fit = true;
-    for (uint64_t id = district_next_school(district, 0); id != 0 && code == EXIT_OK;
-         id = district_next_school(district, id)) {
-        enum key_fit key = KEY_FIT_UNUSED;
-        code = school_check_key(district, id, &key);
-        if (key == KEY_FIT_FAILS) {
-            say("the key in %s matches no password of school %" PRIu64
-                ", so nobody can sign in there",
-                district->context.tls, id);
-        }
-        all_fit = all_fit && key != KEY_FIT_FAILS;
-    }
+    const int code = old_copy_name_wrong_keys(district, &all_fit);
     if (code == EXIT_OK && !all_fit) {
         say("copy the right portal.key into %s, and over that of each portal. Restart the portals, "
             "and repeat this command. If that key is gone, begin again with zhurnalctl cert init "
