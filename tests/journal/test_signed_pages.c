@@ -6,7 +6,8 @@
  * - GetPage as of a signing gives what was signed.
  * - A signed paper has the text of its signing, or says that it has changed (signed_texts.h).
  *
- * ZHURNAL_SEED=n begins with that school, and ZHURNAL_SCHOOLS=n says how many there are. */
+ * ZHURNAL_SEED=n begins with that school, and ZHURNAL_SCHOOLS=n says how many there are.
+ * ZHURNAL_KIND=n gives them many events of the kind with that number. */
 #include "base/civil_day.h"
 #include "proto/short_names.h"
 #include "tests/lib/environment.h"
@@ -690,7 +691,7 @@ static uint16_t find_untried_kind(void)
 }
 
 /* A change of the contract changes all random schools. So more of them follow, each with many
- * events of a kind that is still untried. To repeat one of these, repeat the whole run. */
+ * events of a kind that is still untried. */
 static void each_change_of_a_signed_page_is_refused_or_shown(void **state)
 {
     (void)state;
@@ -701,8 +702,10 @@ static void each_change_of_a_signed_page_is_refused_or_shown(void **state)
         if (i == schools + MORE_SCHOOLS_MAX) {
             fail_msg("no school has tried a %s", event_table_name(find_untried_kind()));
         }
-        print_message("ZHURNAL_SEED=%" PRIu64 ": ", first + i);
-        run_school(first + i, i >= schools ? find_untried_kind() : 0);
+        const int wanted_kind =
+            i >= schools ? find_untried_kind() : (int)from_environment("ZHURNAL_KIND", 0);
+        print_message("ZHURNAL_SEED=%" PRIu64 " ZHURNAL_KIND=%d: ", first + i, wanted_kind);
+        run_school(first + i, wanted_kind);
     }
     for (size_t i = 0; i < events_count; i++) {
         const uint16_t kind = events_table[i]->kind;
