@@ -135,6 +135,7 @@ bool reading_was_called(
     if (merges_ever_name(facts, pupil)) {
         return was_any_id_called(source, opened->page.page, roll, pupil);
     }
+    /* Any other pupil has the stored row, so the rows that are already read give the answer. */
     uint64_t as_of = facts->as_of;
     facts->as_of = roll->index;
     bool was = people_on_page(facts, opened, pupil, roll->day) != NULL;
