@@ -2,7 +2,8 @@
 ten.
 
 ZHURNAL_DISTRICTS names a folder that keeps both districts for later runs, each with its first backup, report and look
-of a witness. Without it they are made and removed."""
+of a witness. A kept district has its views, so their rebuild is not measured. Without the variable the districts are
+made and removed."""
 import contextlib
 import http.client
 import json
@@ -190,15 +191,18 @@ def after_cut(district):
 
 def measure(district, rounds):
     node, backups = district.node, district.home / "backups"
+    first_start = {}
     if not any(backups.glob("*.backup")):
+        begun = time.monotonic()
         with district:  # The views come first.
+            first_start["rebuild"] = (time.monotonic() - begun) / 60
             await_idle(node)
         daily_backup(node, backups)
     with district:
         figures, news = school_day(district, rounds)
     size, cpu_s = daily_backup(node, backups)
     with district:
-        figures |= after_cut(district)
+        figures |= after_cut(district) | first_start
     return figures | {"backup": size / news, "backup cpu": 1000 * cpu_s, "log": gigabytes(node.data / "log"),
                       "views": gigabytes(node.data / "views"), "backups": gigabytes(backups)}
 
@@ -211,6 +215,7 @@ ROWS = (
     ("memory", "Memory of the node, without the page cache", "{:.0f} MiB"),
     ("cut read", "A start after a power cut, with an empty page cache, until a diary is read", "{:.2f} s"),
     ("cut write", "The same, until an entry is recorded too", "{:.2f} s"),
+    ("rebuild", "A start that must rebuild all views from the log", "{:.1f} min"),
     ("start", "A usual start, until a diary is read and an entry is recorded", "{:.2f} s"),
     ("report", "The first report of one month after that start", "{:.2f} s"),
     ("checks", "CPU until the node has checked all views after that start", "{:.1f} s"),
@@ -238,7 +243,7 @@ def ten_years(bench):
     return {"title": "One year of a district, and ten", "lines": [
         "| | One year | Ten years | Ratio |", "|---|---|---|---|",
         *(f"| {label} | {form.format(short[key])} | {form.format(long[key])} | **{long[key] / short[key]:.1f}** |"
-          for key, label, form in ROWS), "",
+          for key, label, form in ROWS if key in short and key in long), "",
         f"One node without other members stores {SCHOOLS} schools, with data up to the end of April. In a cluster, "
         "each member does the same work. The *views* are the database that a node computes from its log. The times "
         "of commands include their start and their TLS handshake. With `reports_gib = 1`, the node keeps the report "
