@@ -97,6 +97,16 @@ bool fact_is_class_move(const struct fact *fact)
         fact->kind == KIND(PUPIL_MOVED);
 }
 
+bool fact_is_group_move(const struct fact *fact)
+{
+    return fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
+}
+
+bool fact_is_move(const struct fact *fact)
+{
+    return fact_is_class_move(fact) || fact_is_group_move(fact);
+}
+
 bool fact_is_final_mark(const struct fact *fact)
 {
     return fact->final.mark_kind != 0 && !fact->final.of_lessons;

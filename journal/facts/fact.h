@@ -534,8 +534,10 @@ void fact_rows_add_days(struct fact_rows *rows, uint32_t day, uint64_t page);
  * of each event refuses the later one instead. */
 bool fact_clashes(const struct fact *a, const struct fact *b);
 
-/* Whether the fact puts a pupil into a class, or takes him out of one. */
+/* Whether the fact puts a pupil into, or takes him out of: a class; a group; one of the two. */
 bool fact_is_class_move(const struct fact *fact);
+bool fact_is_group_move(const struct fact *fact);
+bool fact_is_move(const struct fact *fact);
 /* Whether a fact of ROW_FINALS holds a final mark, and not only lesson marks of another school. */
 bool fact_is_final_mark(const struct fact *fact);
 

@@ -14,16 +14,6 @@ struct joining {
     struct merges_list *all;
 };
 
-static bool is_group_move(const struct fact *fact)
-{
-    return fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
-}
-
-static bool is_move(const struct fact *fact)
-{
-    return is_group_move(fact) || fact_is_class_move(fact);
-}
-
 /* A pupil who leaves is still there on the day of the event. */
 static uint32_t first_day_of(const struct fact *move)
 {
@@ -35,7 +25,7 @@ static uint32_t next_change(
     const struct joining *j, struct fact_list list, uint32_t from, uint32_t before)
 {
     FOR_EACH_FACT_IN (fact, j->facts, list, ANY_KIND) {
-        if (is_move(fact) && first_day_of(fact) >= from && first_day_of(fact) < before) {
+        if (fact_is_move(fact) && first_day_of(fact) >= from && first_day_of(fact) < before) {
             before = first_day_of(fact);
         }
     }
@@ -99,7 +89,7 @@ static const struct fact *joining_of(
     const struct fact *last = NULL;
     FOR_EACH_FACT_IN (fact, j->facts, list, ANY_KIND) {
         bool concerns = fact->kind == KIND(PUPIL_LEFT) ||
-            (is_group_move(fact) && (fact->move.to == group || fact->move.from == group));
+            (fact_is_group_move(fact) && (fact->move.to == group || fact->move.from == group));
         if (concerns && first_day_of(fact) <= day &&
             (last == NULL || first_day_of(fact) > first_day_of(last) ||
                 (first_day_of(fact) == first_day_of(last) && fact->move.to != 0)) &&
@@ -139,7 +129,7 @@ static void add_the_rest(struct joining *j)
     for (size_t i = 0; i < j->dropped.count; i++) {
         const struct fact *fact = &j->dropped.at[i];
         struct fact copy = *j->merge;
-        copy.merge.owner = is_move(fact)         ? fact->move.to
+        copy.merge.owner = fact_is_move(fact)    ? fact->move.to
             : fact->kind == KIND(PERSONS_MERGED) ? fact->merge.owner
                                                  : 0;
         if (copy.merge.owner != 0 && facts_in_force(j->facts, fact)) {

@@ -208,10 +208,7 @@ bool merges_next_row(struct facts *facts, struct fact_row *row)
 
 static bool is_move_of(const struct fact *fact, uint64_t owner)
 {
-    bool is_move = fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
-        fact->kind == KIND(PUPIL_LEFT) || fact->kind == KIND(GROUP_JOINED) ||
-        fact->kind == KIND(GROUP_LEFT);
-    return is_move && (fact->move.to == owner || fact->move.from == owner);
+    return fact_is_move(fact) && (fact->move.to == owner || fact->move.from == owner);
 }
 
 static bool has_member(const struct merges_list *list, uint64_t owner, uint64_t pupil)

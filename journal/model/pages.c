@@ -127,16 +127,11 @@ static bool add_without_plans(struct source *source, const struct fact *opened, 
     return ok;
 }
 
-static bool is_group_move(const struct fact *fact)
-{
-    return fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
-}
-
 /* Whether the move `fact` ends the enrolment that `begin` began. A pupil is in one class at a time,
  * and in any number of groups. Leaving the school ends them all. */
 static bool ends(const struct fact *fact, const struct fact *begin)
 {
-    if (is_group_move(begin) && fact->kind == KIND(PUPIL_LEFT)) {
+    if (fact_is_group_move(begin) && fact->kind == KIND(PUPIL_LEFT)) {
         return fact->day >= begin->day; /* Leaving ends even a group joined on that same day. */
     }
     if (fact->day < begin->day || (fact->day == begin->day && fact <= begin)) {
@@ -145,7 +140,7 @@ static bool ends(const struct fact *fact, const struct fact *begin)
     if (fact_is_class_move(begin)) {
         return fact_is_class_move(fact);
     }
-    return is_group_move(fact) &&
+    return fact_is_group_move(fact) &&
         (fact->move.to == begin->move.to || fact->move.from == begin->move.to);
 }
 
@@ -184,7 +179,7 @@ static struct day_span days_from(
 /* Whether this fact of the pupil's row, which is in force, brought him into a class or a group. */
 static bool is_begin(const struct source *source, struct fact_list person, const struct fact *fact)
 {
-    return (fact_is_class_move(fact) || is_group_move(fact)) && fact->move.to != 0 &&
+    return fact_is_move(fact) && fact->move.to != 0 &&
         !people_is_forestalled(&source->facts, person, fact);
 }
 
@@ -395,7 +390,7 @@ bool pages_pupils_of_row(struct source *source, struct fact_list row, struct pup
 {
     *ids = (struct pupil_ids){.at = arena_alloc(source->arena, row.count * sizeof *ids->at)};
     FOR_EACH_FACT_IN (fact, &source->facts, row, ANY_KIND) {
-        bool is_new = ids->at != NULL && (fact_is_class_move(fact) || is_group_move(fact));
+        bool is_new = ids->at != NULL && fact_is_move(fact);
         for (size_t k = 0; is_new && k < ids->count; k++) {
             is_new = ids->at[k] != fact->move.pupil;
         }

@@ -109,7 +109,7 @@ static bool year_has_row(
 static bool year_has_fact(
     const struct roster_answer *a, enum fact_row_kind row, const struct fact *fact)
 {
-    const bool is_of_group = fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
+    const bool is_of_group = fact_is_group_move(fact);
     return facts_in_force(&a->source->facts, fact) &&
         (row != ROW_PERSON || fact->kind == KIND(STAFF_DISMISSED)) &&
         (!is_of_group || is_move_of_year(a, fact));

@@ -43,8 +43,7 @@ static struct span span_of(struct fact_list moves)
 {
     struct span span = {.first = UINT32_MAX};
     FOR_EACH_FACT_WITH_HISTORY (fact, moves) {
-        if (fact->kind == KIND(PUPIL_ENROLLED) || fact->kind == KIND(PUPIL_MOVED) ||
-            fact->kind == KIND(PUPIL_LEFT)) {
+        if (fact_is_class_move(fact)) {
             span.first = fact->day < span.first ? fact->day : span.first;
             span.last = fact->day > span.last ? fact->day : span.last;
         }
