@@ -245,6 +245,7 @@ def ten_years(bench):
         *(f"| {label} | {form.format(short[key])} | {form.format(long[key])} | **{long[key] / short[key]:.1f}** |"
           for key, label, form in ROWS if key in short and key in long), "",
         f"One node without other members stores {SCHOOLS} schools, with data up to the end of April. In a cluster, "
-        "each member does the same work. The *views* are the database that a node computes from its log. The times "
-        "of commands include their start and their TLS handshake. With `reports_gib = 1`, the node keeps the report "
-        "tables of only some schools."]}
+        "each member stores as much. The *views* are the database that a node computes from its log. Unlike the "
+        "leader of a busy cluster, this node flushes them to disk at each write. The times of commands include "
+        "their start and their TLS handshake. With `reports_gib = 1`, the node keeps the report tables of only some "
+        "schools."]}
