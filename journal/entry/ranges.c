@@ -3,6 +3,7 @@
 #include "proto/codec/decode.h"
 #include "proto/codec/values.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -161,7 +162,9 @@ static bool make_checks(struct checks *checks, const ProtobufCMessageDescriptor 
 const struct ranges *ranges_make(
     const ProtobufCMessageDescriptor *draft, uint32_t level, struct arena *arena)
 {
-    const ProtobufCMessageDescriptor *event = decode_find_field(draft, DRAFT_EVENTS)->descriptor;
+    const ProtobufCFieldDescriptor *events = decode_find_field(draft, DRAFT_EVENTS);
+    assert(events != NULL);
+    const ProtobufCMessageDescriptor *event = events->descriptor;
     const size_t kinds = event->fields[event->n_fields - 1].id + 1;
     struct ranges *ranges = arena_alloc(arena, sizeof *ranges + kinds * sizeof *ranges->of_kind);
     bool ok = ranges != NULL;
