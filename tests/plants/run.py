@@ -16,7 +16,6 @@ import sys
 import tempfile
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-FOLDERS = ["base", "journal", "documents", "proto", "storage", "rpc", "node", "tests"]
 TEST = "build/debug/tests/node/test_simulation"
 LIVES = 20000
 
@@ -106,11 +105,8 @@ def main():
     wanted = " ".join(words)
     missed = 0
     with tempfile.TemporaryDirectory() as folder:
-        for name in FOLDERS:
-            shutil.copytree(os.path.join(ROOT, name), os.path.join(folder, name))
-        shutil.copy(os.path.join(ROOT, "Makefile"), folder)
-        for name in (".ci", "deploy"):
-            shutil.copytree(os.path.join(ROOT, name), os.path.join(folder, name))
+        shutil.copytree(ROOT, folder, symlinks=True, dirs_exist_ok=True,
+                        ignore=lambda parent, _: [".git", "build"] if parent == ROOT else [])
         print("| Known bug | Found in | As |\n|---|---|---|", flush=True)
         for plant in read_plants():
             if wanted not in plant.name and wanted != plant.table:
